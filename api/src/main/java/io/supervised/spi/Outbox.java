@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * store. Its {@link OutboxReceiver} gets it if, and only after, that transaction commits, whichever nodes fail. Thread-safe.
  *
  * <p>Each message has a <i>subject</i>, which names the child that it concerns. The messages of one subject are handed over
- * one at a time, in the order in which they were sent. The commit does not wait for the hand-over, so a library passes each
+ * one at a time, in the order in which they were sent. The commit does not wait for the handoff, so a library passes each
  * other access to a subject through {@link #read}, {@link #await} or {@link #awaitCommitted}.
  *
- * <p>The methods that block throw {@link io.supervised.NotExecutedException} if the hand-over fails, or exceeds the deadline
+ * <p>The methods that block throw {@link io.supervised.NotExecutedException} if the handoff fails, or exceeds the deadline
  * of a call.
  *
  * @see io.supervised.Supervisor#outbox
@@ -44,7 +44,7 @@ public interface Outbox {
    *
    * @param messages by their subjects
    * @param lane null, or a name that orders messages of different subjects: this node hands them over one at a time, in
-   *     the order of their commits. A failure of the hand-over or of the node can change that order.
+   *     the order of their commits. A failure of the handoff or of the node can change that order.
    * @throws IllegalStateException if the store cannot join the transaction, or the transaction has ended. If the database
    *     refuses a row, the transaction is also marked for rollback.
    */

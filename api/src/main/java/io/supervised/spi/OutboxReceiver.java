@@ -11,7 +11,7 @@ public interface OutboxReceiver {
    * effect is replicated. After an exception or the failure of a node, the message is handed over again.
    *
    * @param subject as it was sent
-   * @param id unique, and the same for each hand-over of this message
+   * @param id unique, and the same for each handoff of this message
    * @param message as it was sent, possibly by another release
    */
   void receive(String subject, String id, byte[] message);

@@ -25,7 +25,7 @@
  *       {@code unit.Decisions}, {@code unit.ChildUnits}, {@code unit.BeanUnit}, {@code unit.OptimisticReads},
  *       {@code unit.CostlyLookups}.
  *   <li>The outbox (docs/internals/design/jobs.md#requests-in-jta-transactions): {@code outbox.LibraryOutbox},
- *       {@code outbox.OutboxSender}, {@code outbox.HandOvers}, {@code outbox.OutboxSweep}, {@code outbox.NodeOutbox}.
+ *       {@code outbox.OutboxSender}, {@code outbox.Handoffs}, {@code outbox.OutboxSweep}, {@code outbox.NodeOutbox}.
  * </ul>
  */
 @NullMarked

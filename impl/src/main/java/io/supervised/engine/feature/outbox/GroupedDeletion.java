@@ -8,7 +8,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the rows of concurrent hand-overs together, so that they share a connection and a commit. Thread-safe. */
+/** Deletes the rows of concurrent handoffs together, so that they share a connection and a commit. Thread-safe. */
 final class GroupedDeletion {
 
   private static final class Group {

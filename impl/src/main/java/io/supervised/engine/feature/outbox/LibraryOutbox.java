@@ -118,15 +118,15 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
     usable.ifPresent(outbox -> block(
         subject,
         () -> outbox.table.has(key)
-            ? outbox.handOvers.request(key)
+            ? outbox.handoffs.request(key)
             : CompletableFuture.completedFuture(null)));
     return usable.isPresent();
   }
 
   private Optional<CompletableFuture<Void>> pending(String subject) {
     return host.runningOutbox()
-        .filter(outbox -> !outbox.handOvers.isIdle())
-        .flatMap(outbox -> outbox.handOvers.pending(keyOf(subject)));
+        .filter(outbox -> !outbox.handoffs.isIdle())
+        .flatMap(outbox -> outbox.handoffs.pending(keyOf(subject)));
   }
 
   private void block(String subject, Callable<CompletableFuture<Void>> handOver) {
@@ -156,9 +156,9 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
     }
     List<String> context = host.callContext(subject);
     CompletableFuture<V> result = new CompletableFuture<>();
-    Runnable afterHandOver = () -> {
+    Runnable afterHandoff = () -> {
       var unused = outbox
-          .handOvers
+          .handoffs
           .request(keyOf(subject))
           .whenCompleteAsync(
               (none, failed) -> {
@@ -174,9 +174,9 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
               outbox.callbacks);
     };
     if (pending(subject).isPresent()) {
-      afterHandOver.run();
+      afterHandoff.run();
     } else {
-      follow(wait.get(), result, afterHandOver);
+      follow(wait.get(), result, afterHandoff);
     }
     return result;
   }

@@ -34,7 +34,7 @@ public final class NodeOutbox {
   private static final Duration CONNECTION_RENEWAL = Duration.ofSeconds(10);
 
   final OutboxRows table;
-  final HandOvers handOvers;
+  final Handoffs handoffs;
   final OutboxSender sender;
 
   /** Completes the stages of the application. */
@@ -63,11 +63,11 @@ public final class NodeOutbox {
     this.table = table;
     this.callbacks = callbacks;
     this.contexts = contexts;
-    this.handOvers = new HandOvers(table, this::deliver, threads);
-    this.sweep = new OutboxSweep(table, handOvers, () -> membership(state.get(), formats));
+    this.handoffs = new Handoffs(table, this::deliver, threads);
+    this.sweep = new OutboxSweep(table, handoffs, () -> membership(state.get(), formats));
     this.sender = new OutboxSender(
         table,
-        handOvers,
+        handoffs,
         sweep,
         () -> lifecycle.blocking.after(0, sweep::sweepIfDue),
         () -> state.get().id().incarnation().toString());
@@ -124,7 +124,7 @@ public final class NodeOutbox {
 
   private void close() {
     closed = true;
-    handOvers.close();
+    handoffs.close();
     releaseConnection();
   }
 
@@ -190,6 +190,6 @@ public final class NodeOutbox {
 
   /** Whether this node has handed over all messages of its completed transactions. */
   public boolean isIdle() {
-    return handOvers.isIdle() && sweep.isIdle();
+    return handoffs.isIdle() && sweep.isIdle();
   }
 }

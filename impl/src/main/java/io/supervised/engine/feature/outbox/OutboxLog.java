@@ -61,7 +61,7 @@ interface OutboxLog extends BasicLogger {
   @Message(
       id = 8307,
       value =
-          "A committed transaction may have a request for '%s' that is not handed over yet, so this operation has not run. Repeat it, and check the problem list if this recurs. The hand-over has ended with: %s")
+          "A committed transaction may have a request for '%s' that is not handed over yet, so this operation has not run. Repeat it, and check the problem list if this recurs. The handoff has ended with: %s")
   NotExecutedException notHandedOver(String subject, String reason);
 
   @Message(
@@ -70,7 +70,7 @@ interface OutboxLog extends BasicLogger {
           "This node already hands over the requests for %d jobs or runs, so further ones wait in supervised_outbox. Submit more slowly, or add nodes")
   OverloadedException overloaded(int subjects);
 
-  @Message(id = 8309, value = "This node stops, and leaves the hand-over to the others")
+  @Message(id = 8309, value = "This node stops, and leaves the handoff to the others")
   NotExecutedException stopped();
 
   @Message(

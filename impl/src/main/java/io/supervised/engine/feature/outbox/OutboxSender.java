@@ -18,14 +18,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Writes messages in the transactions of their senders, and begins their hand-over when a transaction completes. Thread-safe. */
+/** Writes messages in the transactions of their senders, and begins their handoff when a transaction completes. Thread-safe. */
 final class OutboxSender {
 
   /** The sweep hands over the further subjects of a transaction that have no lane, so that these do not delay the transactions after it. */
   private static final int SUBJECTS_AT_COMMIT = 64;
 
   private final OutboxRows table;
-  private final HandOvers handOvers;
+  private final Handoffs handoffs;
   private final OutboxSweep sweep;
   private final Runnable sweepSoon;
   private final Supplier<String> incarnation;
@@ -35,12 +35,12 @@ final class OutboxSender {
 
   OutboxSender(
       OutboxRows table,
-      HandOvers handOvers,
+      Handoffs handoffs,
       OutboxSweep sweep,
       Runnable sweepSoon,
       Supplier<String> incarnation) {
     this.table = table;
-    this.handOvers = handOvers;
+    this.handoffs = handoffs;
     this.sweep = sweep;
     this.sweepSoon = sweepSoon;
     this.incarnation = incarnation;
@@ -100,7 +100,7 @@ final class OutboxSender {
 
     final List<Row> unwritten = new ArrayList<>();
 
-    /** With a table, it must not wait: the transaction still has its connection, and the hand-over needs others of that pool. */
+    /** With a table, it must not wait: the transaction still has its connection, and the handoff needs others of that pool. */
     @Override
     public void completed(boolean committed) {
       if (!(table instanceof MemoryRows memory)) {
@@ -115,7 +115,7 @@ final class OutboxSender {
       AtomicInteger withoutLane = new AtomicInteger();
       subjects.forEach((key, lane) -> {
         if (lane.isPresent() || withoutLane.incrementAndGet() <= mostWithoutLane) {
-          begun.add(handOvers.request(key, lane.orElse(null)).exceptionally(this::leaveToSweep));
+          begun.add(handoffs.request(key, lane.orElse(null)).exceptionally(this::leaveToSweep));
         }
       });
       if (withoutLane.get() > mostWithoutLane) {
@@ -126,7 +126,7 @@ final class OutboxSender {
     }
 
     private @Nullable Void leaveToSweep(Throwable failure) {
-      OutboxLog.LOG.debug("A hand-over has failed, and is left to the sweep", failure);
+      OutboxLog.LOG.debug("A handoff has failed, and is left to the sweep", failure);
       sweep.includeOwnRows();
       return null;
     }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands over the rows that no commit has led to: those of former members, and those whose hand-over has failed or found no
+ * Hands over the rows that no commit has led to: those of former members, and those whose handoff has failed or found no
  * room. It reports the rows that remain. Thread-safe.
  */
 final class OutboxSweep {
@@ -39,7 +39,7 @@ final class OutboxSweep {
 
   private static final int PAGE_ROWS = 1_000;
 
-  /** Half of the threads of {@link HandOvers}, so that a backlog does not delay new commits. */
+  /** Half of the threads of {@link Handoffs}, so that a backlog does not delay new commits. */
   private static final int CONCURRENT_SUBJECTS = 16;
 
   /**
@@ -73,10 +73,10 @@ final class OutboxSweep {
   private record Pass(String subject, int rows, CompletableFuture<Void> outcome) {}
 
   private final OutboxRows table;
-  private final HandOvers handOvers;
+  private final Handoffs handoffs;
   private final Supplier<Optional<Membership>> membership;
 
-  /** Whether the table may have rows of this node that no hand-over will read. */
+  /** Whether the table may have rows of this node that no handoff will read. */
   private final AtomicBoolean owed = new AtomicBoolean();
 
   private volatile @Nullable Problem problem;
@@ -85,9 +85,9 @@ final class OutboxSweep {
   private long skipped;
 
   /** The membership is empty without quorum. */
-  OutboxSweep(OutboxRows table, HandOvers handOvers, Supplier<Optional<Membership>> membership) {
+  OutboxSweep(OutboxRows table, Handoffs handoffs, Supplier<Optional<Membership>> membership) {
     this.table = table;
-    this.handOvers = handOvers;
+    this.handoffs = handoffs;
     this.membership = membership;
   }
 
@@ -147,7 +147,7 @@ final class OutboxSweep {
         page.stream().filter(due).forEach(row -> subjects.merge(row.subject(), 1, Integer::sum));
         for (Map.Entry<String, Integer> each : subjects.entrySet()) {
           awaitAllBut(CONCURRENT_SUBJECTS - 1, passes, left);
-          passes.add(new Pass(each.getKey(), each.getValue(), handOvers.request(each.getKey())));
+          passes.add(new Pass(each.getKey(), each.getValue(), handoffs.request(each.getKey())));
         }
         page = page.size() < PAGE_ROWS
             ? List.of()

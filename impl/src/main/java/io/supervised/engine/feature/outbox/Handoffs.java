@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the committed rows of subjects to their receivers, and deletes them. It always reads the rows from the table,
  * because a transaction manager can report a commit that the database has rolled back. Thread-safe.
  */
-final class HandOvers {
+final class Handoffs {
 
   private static final int THREADS = 32;
   private static final long IDLE_SECONDS = 10;
@@ -54,7 +54,7 @@ final class HandOvers {
   /** The subjects of each lane, of which only the first has a task. */
   private final Map<String, Queue<String>> lanes = new HashMap<>();
 
-  HandOvers(OutboxRows table, Consumer<Row> receiver, ThreadFactory factory) {
+  Handoffs(OutboxRows table, Consumer<Row> receiver, ThreadFactory factory) {
     this.table = table;
     this.deletion = new GroupedDeletion(table);
     this.receiver = receiver;
