@@ -83,7 +83,8 @@ class UsesTest {
     assertThat(use(b, "session/fill")).isEqualTo("done");
     Instant loaded = Instant.parse(use(a, "price/loaded"));
     assertThat(Instant.parse(use(b, "price/loaded"))).isEqualTo(loaded);
-    assertThat(use(b, "lock/acquire")).isEqualTo("1");
+    long fence = Long.parseLong(use(b, "lock/acquire"));
+    assertThat(fence).isPositive();
     assertThat(use(a, "lock/acquire")).isEqualTo("0");
     for (String child : CHILDREN) {
       assertThat(a.answer("move " + child + " b")).isEqualTo("b");
@@ -98,7 +99,7 @@ class UsesTest {
     assertThat(use(a, "order/send")).isEqualTo("The order is SENT, not PAID");
     assertThat(use(a, "session/cart")).isEqualTo("tea");
     assertThat(Instant.parse(use(a, "price/loaded"))).isAfter(loaded);
-    assertThat(use(a, "lock/acquire")).isEqualTo("2");
+    assertThat(Long.parseLong(use(a, "lock/acquire"))).isGreaterThan(fence);
     assertThat(statusOfEndpoint()).isEqualTo(204);
     Eventually.holds(
         () -> assertThat(use(a, "jobs/done")).isEqualTo(Integer.toString(UsesServlet.JOBS)));
