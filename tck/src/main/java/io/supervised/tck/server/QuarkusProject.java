@@ -70,12 +70,12 @@ public final class QuarkusProject {
     return withSources(EXAMPLE.resolve("src"), folder, version, testKit);
   }
 
-  /** Copies the sources into a project that has the POM of the example, with the jars under test and a further one. */
-  static QuarkusProject withSources(Path sources, Path folder, String version, Path jar)
+  /** Copies the sources into a project that has the POM of the example, with the jars under test and further ones. */
+  static QuarkusProject withSources(Path sources, Path folder, String version, Path... further)
       throws IOException {
     Folders.clear(folder);
     ServerFiles.copy(sources, ServerFiles.made(folder).resolve("src"));
-    String jars = dependencies(Stream.concat(Archives.libraries().stream(), Stream.of(jar)));
+    String jars = dependencies(Stream.concat(Archives.libraries().stream(), Stream.of(further)));
     String pom = Files.readString(EXAMPLE.resolve("pom.xml"))
         .replaceAll("(?s)<dependency>\\s*<groupId>io\\.supervised<.*?</dependency>", "")
         .replaceFirst("(?<=<quarkus.version>)[^<]+", version)

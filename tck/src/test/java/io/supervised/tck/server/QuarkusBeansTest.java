@@ -19,8 +19,7 @@ class QuarkusBeansTest {
   void the_tests_of_a_quarkus_application_pass() throws Exception {
     Path folder = ServerFiles.work().resolve("quarkus-tests");
     Archives archives = new Archives(folder.resolve("archives"), Archives.libraries(), true, true);
-    Path locks = Path.of(
-        FencedLocks.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path locks = ClassFiles.sourceOf(FencedLocks.class);
     try (PortArea ports = PortArea.draw()) {
       Path reports = new QuarkusProject(
               folder.resolve("project"), archives, List.of(locks, testKit()))

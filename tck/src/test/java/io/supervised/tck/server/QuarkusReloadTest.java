@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.launcher.LaunchedProcess;
+import io.supervised.lock.FencedLocks;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -64,8 +65,9 @@ class QuarkusReloadTest {
   private QuarkusProject project() throws IOException {
     Path dependency =
         new Archives(folder.resolve("archives"), Archives.libraries(), true, true).libraryJar();
+    Path locks = ClassFiles.sourceOf(FencedLocks.class);
     return QuarkusProject.withSources(
-        Path.of("src/quarkus-reload"), sources, QuarkusProject.VERSION, dependency);
+        Path.of("src/quarkus-reload"), sources, QuarkusProject.VERSION, dependency, locks);
   }
 
   private LaunchedProcess start(QuarkusProject project) {
