@@ -31,7 +31,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The previous release, 0.1.0-M9, and the folder into which .ci/build-previous builds it -->
@@ -41,42 +41,39 @@
     <!-- what users get -->
     <annotation-api.version>2.1.1</annotation-api.version>
     <cdi-api.version>4.0.1</cdi-api.version>
-    <concurrent-api.version>3.0.3</concurrent-api.version>
-    <microprofile-config-api.version>3.1.1</microprofile-config-api.version>
-    <microprofile-health-api.version>4.0.1</microprofile-health-api.version>
-    <micrometer.version>1.16.9</micrometer.version>
-    <opentelemetry.version>1.49.0</opentelemetry.version>
-    <!-- those of later releases are not published -->
-    <infinispan-annotations.version>16.1.0</infinispan-annotations.version>
-    <jackson.version>2.21.10</jackson.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <concurrent-api.version>3.0.4</concurrent-api.version>
+    <microprofile-config-api.version>3.1.3</microprofile-config-api.version>
+    <microprofile-health-api.version>4.0.2</microprofile-health-api.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- Infinispan and smallrye-config each bring a different one -->
-    <smallrye-common.version>2.17.1</smallrye-common.version>
+    <smallrye-common.version>2.22.1</smallrye-common.version>
 
     <!-- what runs and tests it -->
     <weld.version>5.1.7.Final</weld.version>
-    <smallrye-fault-tolerance.version>6.9.3</smallrye-fault-tolerance.version>
-    <narayana.version>7.2.2.Final</narayana.version>
-    <smallrye-config.version>3.17.2</smallrye-config.version>
+    <smallrye-fault-tolerance.version>7.1.1</smallrye-fault-tolerance.version>
+    <narayana.version>7.3.4.Final</narayana.version>
+    <smallrye-config.version>4.3.1</smallrye-config.version>
     <jboss-logging-tools.version>3.0.4.Final</jboss-logging-tools.version>
     <junit.version>6.1.3</junit.version>
     <weld-junit.version>5.0.3.Final</weld-junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
-    <asm.version>9.9.1</asm.version>
-    <h2.version>2.5.252</h2.version>
-    <!-- 10.17 needs Java 21 -->
-    <derby.version>10.16.1.1</derby.version>
+    <asm.version>9.11.1</asm.version>
+    <h2.version>2.6.260</h2.version>
+    <derby.version>10.17.1.0</derby.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <mariadb.version>3.5.11</mariadb.version>
-    <mysql.version>9.4.0</mysql.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <mysql.version>26.10.0</mysql.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.13.8</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- what a plain build leaves out, by tag; the profile all runs it -->
@@ -94,7 +91,8 @@
     <servers />
 
     <doclint>-Xdoclint:none</doclint>
-    <error-prone.paths>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.paths>
+    <!-- long templates, such as SQL and XML, read better as constants -->
+    <error-prone.options>-XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:InlineFormatString:OFF</error-prone.options>
     <!-- omits the two lines for each test class; the profile all prints them -->
     <test.quiet>true</test.quiet>
     <!-- multiplies the time limits and leases of all tests, see TimeFactor -->
@@ -108,7 +106,7 @@
     <test.agent />
     <!-- for short runs: compiling well takes longer than it saves; the JVM would leave such code 48 MB, which can be too little -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=128m</test.jvm>
-    <!-- With two cores, the common fork-join pool would have one worker, and CompletableFuture would not use it before JDK 25. -->
+    <!-- With two cores, the common fork-join pool would have one worker. -->
     <test.options>-Djava.util.concurrent.ForkJoinPool.common.parallelism=7</test.options>
   </properties>
 
@@ -146,7 +144,7 @@
       <dependency>
         <groupId>org.wildfly.security</groupId>
         <artifactId>wildfly-elytron-x500-cert</artifactId>
-        <version>2.6.5.Final</version>
+        <version>2.9.4.Final</version>
       </dependency>
       <dependency>
         <!-- Infinispan brings another one -->
@@ -202,7 +200,7 @@
       <dependency>
         <groupId>org.infinispan</groupId>
         <artifactId>infinispan-component-annotations</artifactId>
-        <version>${infinispan-annotations.version}</version>
+        <version>${infinispan.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jboss.logging</groupId>
@@ -302,7 +300,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
@@ -311,17 +309,17 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <!-- fails the build if a program written against the previous release would break -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
           <configuration>
             <oldVersion>
               <file>
@@ -384,7 +382,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -393,10 +391,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.6,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireProperty>
                   <property>test.time-factor</property>
@@ -441,7 +439,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>
@@ -454,7 +452,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
@@ -476,7 +474,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} ${test.options} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
           <systemPropertyVariables>
@@ -571,7 +569,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${error-prone.paths} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.supervised -XepOpt:NullAway:JSpecifyMode=true</arg>
+                    <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.supervised -XepOpt:NullAway:JSpecifyMode=true</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -580,7 +578,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${error-prone.paths} -Xep:NullAway:OFF</arg>
+                    <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -589,7 +587,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-artifact-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.7.0</version>
             <executions>
               <execution>
                 <id>reproducible</id>
@@ -809,7 +807,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <configuration>
               <includeTestScope>false</includeTestScope>
               <outputFormat>json</outputFormat>
@@ -921,7 +919,7 @@
     <profile>
       <id>weld6</id>
       <properties>
-        <weld.version>6.0.4.Final</weld.version>
+        <weld.version>6.0.5.Final</weld.version>
         <cdi-api.version>4.1.0</cdi-api.version>
       </properties>
     </profile>

@@ -22,7 +22,7 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <infinispan.version>16.3.3</infinispan.version>
     <jboss-logging.version>3.6.3.Final</jboss-logging.version>
-    <jgroups.version>5.5.7.Final</jgroups.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
   </properties>
 
   <dependencyManagement>
@@ -108,11 +108,11 @@
       <plugins>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

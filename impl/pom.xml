@@ -159,7 +159,7 @@
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-pool</artifactId>
-      <version>3.0.1</version>
+      <version>3.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -220,7 +220,7 @@
       <!-- only for the assertions of that TCK, which JUnit runs -->
       <groupId>org.testng</groupId>
       <artifactId>testng</artifactId>
-      <version>7.3.0</version>
+      <version>7.13.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -319,7 +319,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <!-- for BuildVersion; empty without Git, unless -Dsource.commit is given. Git must not find a repository around a source archive. -->

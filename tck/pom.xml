@@ -208,7 +208,6 @@
             <phase>process-test-resources</phase>
             <configuration>
               <outputDirectory>${project.build.directory}/previous-libraries</outputDirectory>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.infinispan</groupId>

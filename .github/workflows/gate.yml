@@ -20,8 +20,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - name: Use the Maven of the wrapper
+        run: ./mvnw --batch-mode --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - run: .ci/run
       - if: always()
         uses: actions/upload-artifact@v6

@@ -34,10 +34,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
+          java-version: 25
+      - name: Use the Maven of the wrapper
+        run: ./mvnw --batch-mode --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v2
       # Network namespaces and packet captures need root.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/full ${{ matrix.stage }}
@@ -57,8 +56,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - name: Use the Maven of the wrapper
+        run: ./mvnw --batch-mode --version | sed -n 's|^Maven home. \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - uses: actions/download-artifact@v7
         with:
           path: .ci/results

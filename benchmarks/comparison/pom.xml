@@ -18,7 +18,7 @@
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <dbos.version>1.1.0-m6</dbos.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <jobrunr.version>9.0.1</jobrunr.version>
+    <jobrunr.version>9.1.1</jobrunr.version>
     <pekko.version>1.7.0</pekko.version>
     <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
     <ycsb.version>0.17.0</ycsb.version>
@@ -65,7 +65,7 @@
       <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
-        <version>1.4.9</version>
+        <version>1.4.10</version>
       </dependency>
       <dependency>
         <groupId>org.scala-lang</groupId>
@@ -76,7 +76,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>
-        <version>2.22</version>
+        <version>2.23</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
@@ -92,7 +92,7 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>2.0.17</version>
+        <version>2.0.20</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -38,7 +38,7 @@ groups:
           summary: '{{ $labels.job }} has the problem {{ $labels.supervised_problem_kind }}.'
           manual: docs/operations/monitoring.md#supervisedproblem
 
-      # The percentile needs a bucket that ends at 0.5 s. The default buckets, as on Payara 6, put that of fast writes at 4.95 s.
+      # The percentile needs a bucket that ends at 0.5 s. The default buckets of OpenTelemetry before 1.32 put that of fast writes at 4.95 s.
       - alert: SupervisedStoreSlow
         expr: |
           sum by (job, instance) (rate(supervised_store_write_duration_seconds_sum[5m]))

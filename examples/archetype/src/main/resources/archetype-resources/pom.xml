@@ -9,14 +9,14 @@
 
   <properties>
     <supervised.version>{{project.version}}</supervised.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 
     <!-- The local server: "mvn exec:exec -Dnode=2" starts node 2 on port 8082. -->
     <node>1</node>
     <port>808${node}</port>
-    <payara.version>6.2025.10</payara.version>
+    <payara.version>7.2026.12</payara.version>
     <store.options>-Dsupervised.store.path=supervised-data</store.options>
     <server.options>--prebootcommandfile server/loopback.asadmin</server.options>
     <database />
@@ -81,15 +81,15 @@
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-XX:TieredStopAtLevel=1</argLine>
           <!-- the nodes' logs go to target/surefire-reports -->
@@ -98,7 +98,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-war-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.1</version>
       </plugin>
       <plugin>
         <!-- "mvn verify" fetches the server and the JDBC driver; neither is part of the WAR -->
@@ -132,7 +132,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>
@@ -165,16 +165,6 @@
         <!-- Nodes that find each other through a database need an address each. -->
         <store.options>-Dsupervised.data-source=jdbc/app -Dsupervised.transport.bind-address=127.0.0.${node}</store.options>
         <server.options>--prebootcommandfile server/loopback.asadmin --addlibs target/server/postgresql.jar --postbootcommandfile server/postgresql.asadmin</server.options>
-      </properties>
-    </profile>
-    <!-- Payara 6 supports Java 21 at most -->
-    <profile>
-      <id>recent-java</id>
-      <activation>
-        <jdk>[22,)</jdk>
-      </activation>
-      <properties>
-        <payara.version>7.2026.11</payara.version>
       </properties>
     </profile>
   </profiles>

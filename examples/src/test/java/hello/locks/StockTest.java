@@ -119,7 +119,7 @@ class StockTest {
     Stock busy = holder.get(Stock.class);
     Stock other = cluster.node(1).get(Stock.class);
     for (int lookup = 0; lookup < 3; lookup++) {
-      var unused = threads.submit(() -> busy.lookUp("tea"));
+      var _ = threads.submit(() -> busy.lookUp("tea"));
       holder.get(SlowWarehouse.class).requests.acquire();
     }
     assertEquals(Optional.empty(), other.lookUp("tea"));

@@ -51,6 +51,14 @@ public interface Outbox {
   void send(Map<String, byte[]> messages, @Nullable String lane);
 
   /**
+   * As {@link #send}, but each message precedes those that this transaction has already sent for its subject. It can thus
+   * withdraw them before they take effect.
+   *
+   * @param messages by their subjects
+   */
+  void sendFirst(Map<String, byte[]> messages);
+
+  /**
    * {@return whether the transaction of this thread has sent a message}
    *
    * @param subject of that message

@@ -61,7 +61,7 @@ public final class ColdStartMeasurement {
         .initialize()) {
       Child<Counter> child =
           container.select(Supervisor.class).get().child(Counter.class, "counter");
-      long unused = child.call(counter -> counter.add(1));
+      var _ = child.call(counter -> counter.add(1));
       return System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
     }
   }

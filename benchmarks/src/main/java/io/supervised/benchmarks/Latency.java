@@ -34,7 +34,7 @@ public record Latency(double p50, double p99, double perSecond) {
     for (long number = 0; System.nanoTime() - begun < TURN_NANOS; number++) {
       room.acquire();
       long asked = System.nanoTime();
-      var unused = asking.apply(number).whenComplete((answer, failed) -> {
+      var _ = asking.apply(number).whenComplete((answer, failed) -> {
         if (failed != null) {
           failure.set(failed);
         }

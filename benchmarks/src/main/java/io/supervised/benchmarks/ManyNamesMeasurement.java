@@ -117,7 +117,7 @@ public final class ManyNamesMeasurement {
       AtomicInteger failures = new AtomicInteger();
       for (int name = first; name < first + some; name++) {
         room.acquire();
-        var unused = node.child(Passing.class, "visit-" + name)
+        var _ = node.child(Passing.class, "visit-" + name)
             .within(Duration.ofSeconds(30))
             .callAsync(Passing::greet)
             .whenComplete((answer, failed) -> {

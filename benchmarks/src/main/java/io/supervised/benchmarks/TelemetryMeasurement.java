@@ -242,7 +242,7 @@ public final class TelemetryMeasurement {
     long calls = 0;
     for (; System.nanoTime() - begun < nanos; calls++) {
       room.acquire();
-      var unused = child
+      var _ = child
           .callAsync(counter -> counter.add(1))
           .whenComplete((answer, failure) -> room.release());
     }

@@ -120,6 +120,7 @@ final class ContainerInstances<T> implements InstanceFactory {
       }
 
       @Override
+      @SuppressWarnings("ReferenceEquality")
       public boolean is(Object candidate) {
         return candidate == made || candidate == real;
       }

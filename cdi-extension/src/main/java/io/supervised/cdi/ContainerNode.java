@@ -2,10 +2,12 @@ package io.supervised.cdi;
 
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationDataGrid;
+import io.supervised.cdi.transaction.CommitGuard;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -25,6 +27,7 @@ final class ContainerNode {
   private final ClusterSupervisor supervisor;
   private final EndOfProcess endOfProcess = new EndOfProcess(this::stop);
   private boolean stopped;
+  private volatile boolean abandoned;
 
   ContainerNode(
       Configuration configuration,
@@ -44,12 +47,18 @@ final class ContainerNode {
         DaemonThreads.factory("supervised-async-observers", loader),
         (task, full) -> ExtensionLog.LOG.asyncObserversBehind(MOST_WAITING));
     this.dataGrid = new ApplicationDataGrid(container);
+    CommitGuard commits = new CommitGuard(container);
+    EventPublisher publisher = new EventPublisher(
+        container,
+        adapter,
+        task -> asynchronous.execute(
+            () -> InterruptibleWork.ofObserver(() -> abandoned).run(task)),
+        task -> contexts.execute(() -> commits.aroundObserver(task)));
     this.supervisor = new ClusterSupervisor(
         configuration.in(configuration.cluster().withDataGrid(dataGrid)),
         beans,
         subscriptions,
-        SupervisorListener.all(
-            telemetry, new EventPublisher(container, adapter, asynchronous, contexts)),
+        SupervisorListener.all(telemetry, publisher),
         loader);
   }
 
@@ -80,11 +89,16 @@ final class ContainerNode {
     asynchronous.shutdown();
     try {
       if (!asynchronous.awaitTermination(1, TimeUnit.SECONDS)) {
-        asynchronous.shutdownNow();
+        abandonObservers();
       }
     } catch (InterruptedException stop) {
-      asynchronous.shutdownNow();
+      abandonObservers();
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void abandonObservers() {
+    abandoned = true;
+    asynchronous.shutdownNow();
   }
 }

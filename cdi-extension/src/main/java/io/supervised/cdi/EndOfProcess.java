@@ -17,6 +17,7 @@ final class EndOfProcess {
     this.stop = stop;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   synchronized void await() {
     if (hook != null || EndOfProcess.class.getClassLoader() != ClassLoader.getSystemClassLoader()) {
       return;

@@ -72,30 +72,26 @@ final class EventPublisher implements SupervisorListener {
 
   @Override
   public void onEvent(SupervisorEvent event) {
-    if (event instanceof SupervisorEvent.NodeUp up) {
-      publish(up.node(), NodeUp.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.NodeDown down) {
-      publish(down.node(), NodeDown.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.QuorumLost lost) {
-      publish(lost.quorum(), QuorumLost.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.QuorumRegained regained) {
-      publish(regained.quorum(), QuorumRegained.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.DuplicateResolved resolved) {
-      publish(resolved.duplicate(), DuplicateResolved.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.StateDiscarded discarded) {
-      publish(discarded.state(), StateDiscarded.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.ChildStarted started) {
-      publish(started.child(), ChildStarted.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.ChildStopped stopped) {
-      publish(stopped.child(), ChildStopped.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.ChildCrashed crashed) {
-      publish(crashed.crash(), ChildCrashed.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.ChildGivenUp ended) {
-      publish(ended.givenUp(), ChildGivenUp.Literal.INSTANCE);
-    } else if (event instanceof SupervisorEvent.ChildMoved moved) {
-      publish(moved.move(), ChildMoved.Literal.INSTANCE);
-    } else {
-      onClusterWideEvent(event);
+    switch (event) {
+      case SupervisorEvent.NodeUp up -> publish(up.node(), NodeUp.Literal.INSTANCE);
+      case SupervisorEvent.NodeDown down -> publish(down.node(), NodeDown.Literal.INSTANCE);
+      case SupervisorEvent.QuorumLost lost -> publish(lost.quorum(), QuorumLost.Literal.INSTANCE);
+      case SupervisorEvent.QuorumRegained regained ->
+        publish(regained.quorum(), QuorumRegained.Literal.INSTANCE);
+      case SupervisorEvent.DuplicateResolved resolved ->
+        publish(resolved.duplicate(), DuplicateResolved.Literal.INSTANCE);
+      case SupervisorEvent.StateDiscarded discarded ->
+        publish(discarded.state(), StateDiscarded.Literal.INSTANCE);
+      case SupervisorEvent.ChildStarted started ->
+        publish(started.child(), ChildStarted.Literal.INSTANCE);
+      case SupervisorEvent.ChildStopped stopped ->
+        publish(stopped.child(), ChildStopped.Literal.INSTANCE);
+      case SupervisorEvent.ChildCrashed crashed ->
+        publish(crashed.crash(), ChildCrashed.Literal.INSTANCE);
+      case SupervisorEvent.ChildGivenUp ended ->
+        publish(ended.givenUp(), ChildGivenUp.Literal.INSTANCE);
+      case SupervisorEvent.ChildMoved moved -> publish(moved.move(), ChildMoved.Literal.INSTANCE);
+      default -> onClusterWideEvent(event);
     }
   }
 

@@ -52,7 +52,7 @@ final class ExtensionState {
   private final StartupAndShutdown startupAndShutdown = new StartupAndShutdown();
   private final ModuleStarts modules = new ModuleStarts(runtime);
 
-  /** By bean class, because an observer does not know its bean before CDI 4.0, as on TomEE 9. */
+  /** By bean class. */
   private final Map<Class<?>, Class<? extends Annotation>> scopes = new ConcurrentHashMap<>();
 
   private @Nullable BeanManager container;

@@ -17,7 +17,7 @@ final class LoggingCheck {
   /** The message is in no log interface, because none can be initialized without that method. */
   static void verify(Class<?> logger) {
     try {
-      var unused = logger.getMethod(
+      var _ = logger.getMethod(
           "getMessageLogger", MethodHandles.Lookup.class, Class.class, String.class);
     } catch (NoSuchMethodException tooOld) {
       String place = String.valueOf(logger.getResource(logger.getSimpleName() + ".class"));

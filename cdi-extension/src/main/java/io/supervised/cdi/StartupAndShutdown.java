@@ -1,5 +1,7 @@
 package io.supervised.cdi;
 
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import java.lang.reflect.Type;
@@ -8,13 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the events {@code Startup} and {@code Shutdown} if the application observes them: children start after its {@code Startup}
- * observers and stop before its {@code Shutdown} observers. CDI 3 lacks both classes, so they are matched by name and taken from the
- * observers.
+ * observers and stop before its {@code Shutdown} observers.
  */
 final class StartupAndShutdown {
-
-  private static final String STARTUP = "jakarta.enterprise.event.Startup";
-  private static final String SHUTDOWN = "jakarta.enterprise.event.Shutdown";
 
   private @Nullable Type startup;
 
@@ -25,9 +23,9 @@ final class StartupAndShutdown {
   <T> void see(ProcessObserverMethod<T, ?> event, Runnable stop) {
     ObserverMethod<T> observer = event.getObserverMethod();
     Type observed = observer.getObservedType();
-    if (observed.getTypeName().equals(STARTUP)) {
+    if (observed.equals(Startup.class)) {
       startup = observed;
-    } else if (observed.getTypeName().equals(SHUTDOWN) && !observer.isAsync()) {
+    } else if (observed.equals(Shutdown.class) && !observer.isAsync()) {
       event.setObserverMethod(new ForwardingObserver<T>(
           observer.getBeanClass(),
           observed,

@@ -16,7 +16,7 @@ import io.supervised.cdi.repetition.ProxiedCalls;
 import io.supervised.cdi.repetition.RunInterceptors;
 import io.supervised.cdi.repetition.TrackedMethods;
 import io.supervised.cdi.repetition.UnitInterceptor;
-import io.supervised.cdi.transaction.GuardedUserTransaction;
+import io.supervised.cdi.transaction.GuardedResource;
 import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.cdi.transaction.TransactionGuards;
 import io.supervised.cdi.transaction.TransactionInterceptor;
@@ -97,7 +97,7 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
   }
 
   public <T> void wrap(@Observes ProcessInjectionTarget<T> event) {
-    GuardedUserTransaction.install(event);
+    GuardedResource.install(event);
     state.wrap(event);
   }
 

@@ -233,7 +233,12 @@ public final class SupervisedRuntime {
     HandlerBeans declared = deployment.libraries().declared();
     List<String> problems = declared.resolve(container, deployment::isSupervised);
     declaredHandlers = new HandlerInstances(declared.chosen(), container, adapter, contexts);
-    return problems;
+    List<Class<?>> types = declared.chosen().values().stream()
+        .<Class<?>>map(HandlerBeans.Chosen::type)
+        .distinct()
+        .toList();
+    return Stream.concat(problems.stream(), deployment.code().inspectHandlers(types).stream())
+        .toList();
   }
 
   private void createNode(

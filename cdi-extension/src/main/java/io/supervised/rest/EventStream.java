@@ -77,7 +77,7 @@ final class EventStream implements Flow.Subscriber<Object> {
     decided.complete(Optional.empty());
     // providers write a string as it is, whatever the media type
     Object data = value instanceof String text ? quoted(text) : value;
-    var unused = write(sse.newEventBuilder()
+    var _ = write(sse.newEventBuilder()
             .mediaType(MediaType.APPLICATION_JSON_TYPE)
             .data(data.getClass(), data)
             .build())
@@ -112,7 +112,7 @@ final class EventStream implements Flow.Subscriber<Object> {
     } else {
       RestLog.LOG.streamFailed(failure);
     }
-    var unused = write(comment()).thenRun(this::end);
+    var _ = write(comment()).thenRun(this::end);
   }
 
   static boolean isTemporary(Throwable failure) {
@@ -124,7 +124,7 @@ final class EventStream implements Flow.Subscriber<Object> {
   /** Called once a second. A server notices that a client has left only when it writes. */
   synchronized void tick() {
     if (++idleTicks >= HEARTBEAT_TICKS && lastWrite.isDone()) {
-      var unused = write(comment());
+      var _ = write(comment());
     }
   }
 
@@ -176,7 +176,7 @@ final class EventStream implements Flow.Subscriber<Object> {
       ended = true;
       streams.remove(this);
       writer.execute(() -> {
-        var unused = subscription.thenAccept(Flow.Subscription::cancel);
+        var _ = subscription.thenAccept(Flow.Subscription::cancel);
         try {
           sink.close();
         } catch (RuntimeException broken) {

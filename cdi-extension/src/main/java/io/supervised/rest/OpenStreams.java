@@ -83,7 +83,7 @@ final class OpenStreams {
 
   private void schedule() {
     if (!open.isEmpty() && scheduled.compareAndSet(false, true)) {
-      var unused = timer.schedule(this::tick, 1, SECONDS);
+      var _ = timer.schedule(this::tick, 1, SECONDS);
     }
   }
 

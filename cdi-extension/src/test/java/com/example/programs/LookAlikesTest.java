@@ -131,7 +131,7 @@ class LookAlikesTest extends Programs {
     }
 
     private void announce(String from) {
-      var unused = attempts.fireAsync(new Attempted(from));
+      var _ = attempts.fireAsync(new Attempted(from));
     }
   }
 

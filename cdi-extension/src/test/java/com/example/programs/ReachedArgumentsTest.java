@@ -211,7 +211,7 @@ class ReachedArgumentsTest extends Programs {
   public static class Till {
     private static final Logger LOG = Logger.getLogger(Till.class);
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Comparator<Line> BY_PRICE = Comparator.comparing(Line::cents);
+    private static final Comparator<Line> BY_PRICE = Comparator.comparingLong(Line::cents);
 
     @Inject
     Entities<Account> accounts;

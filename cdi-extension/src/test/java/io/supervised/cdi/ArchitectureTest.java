@@ -19,7 +19,6 @@ import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.MemberUseReader;
 import io.supervised.engine.base.stub.MethodCode;
-import io.supervised.engine.testing.CdiVersionRule;
 import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
 import jakarta.enterprise.inject.spi.CDI;
@@ -136,10 +135,6 @@ class ArchitectureTest {
               "io.supervised.engine.registry",
               "io.supervised.engine.core")
           .and(not(simpleName("IndexedFields")))); // it checks the definitions of beans
-
-  @ArchTest
-  static final ArchRule nothing_is_used_that_cdi_3_lacks =
-      CdiVersionRule.NOTHING_IS_USED_THAT_CDI_3_LACKS;
 
   @ArchTest
   static final ArchRule no_wait_runs_other_tasks = WaitRule.NO_WAIT_RUNS_OTHER_TASKS;

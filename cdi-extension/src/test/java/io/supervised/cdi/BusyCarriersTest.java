@@ -3,7 +3,6 @@ package io.supervised.cdi;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.Deadline;
 import io.supervised.Entities;
@@ -89,9 +88,6 @@ class BusyCarriersTest {
   @ParameterizedTest
   @ValueSource(strings = {"taken by the application", "taken by a call", "thousands block"})
   void a_node_needs_no_carrier_for_its_own_work(String scenario) {
-    assumeTrue(
-        Runtime.version().feature() >= 24,
-        "this JVM has no virtual threads that monitors do not pin");
     Launcher.Result result = Launcher.quickJvm(BusyCarriersTest.class, scenario, TestPorts.draw())
         .options(
             "-Xmx512m",
@@ -141,7 +137,7 @@ class BusyCarriersTest {
             port, Map.of("supervised.threads", "virtual"), Report.class)
         .supervisor()
         .entities(Report.class);
-    var unused = reports.child("long").callAsync(Report::render);
+    var _ = reports.child("long").callAsync(Report::render);
     CARRIER_TAKEN.await();
 
     assertThat(reports.child("other").within(Duration.ofSeconds(1)).callAsync(Report::add))

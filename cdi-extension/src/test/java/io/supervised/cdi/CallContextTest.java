@@ -332,6 +332,7 @@ class CallContextTest {
   }
 
   @Test
+  @SuppressWarnings("ReferenceEquality")
   void a_block_replaces_the_user_of_the_request_until_it_ends() {
     CallerIdentity caller = here.get(CallerIdentity.class);
     here.get(Login.class).as("bob");

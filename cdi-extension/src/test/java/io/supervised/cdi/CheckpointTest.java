@@ -477,7 +477,7 @@ class CheckpointTest {
   @Supervised(onDemand = true, names = "never")
   static class NeverSaved {
     @Keep
-    Queue<String> jobs = new PriorityQueue<>(Comparator.comparing(String::length));
+    Queue<String> jobs = new PriorityQueue<>(Comparator.comparingInt(String::length));
 
     void add() {
       jobs.add("job");

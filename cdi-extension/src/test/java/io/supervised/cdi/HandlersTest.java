@@ -3,11 +3,13 @@ package io.supervised.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.Supervised;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.spi.DeclaresHandler;
 import io.supervised.spi.Handler;
 import io.supervised.spi.Handlers;
+import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.annotation.security.PermitAll;
@@ -22,6 +24,7 @@ import jakarta.enterprise.inject.Typed;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.inject.Inject;
+import jakarta.transaction.UserTransaction;
 import java.io.Serializable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -32,6 +35,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import org.junit.jupiter.api.Test;
 
 /** The choice and the checks of handlers, for a library that the extension does not know. */
@@ -245,6 +250,86 @@ class HandlersTest {
   @Declared
   static class NoTask {}
 
+  @ApplicationScoped
+  @SuppressWarnings({"BanJNDI", "NullAway.Init"})
+  static class Transactions {
+    UserTransaction injected;
+    UserTransaction cached;
+
+    @PostConstruct
+    void lookUp() {
+      cached = find();
+    }
+
+    static UserTransaction find() {
+      try {
+        return (UserTransaction) new InitialContext().lookup("java:comp/UserTransaction");
+      } catch (NamingException absent) {
+        throw new IllegalStateException(absent);
+      }
+    }
+
+    void beginCached() throws Exception {
+      cached.begin();
+    }
+
+    void beginInjected() throws Exception {
+      injected.begin();
+      find().getStatus();
+    }
+  }
+
+  @SuppressWarnings("NullAway.Init")
+  abstract static class Demarcating implements Task<String> {
+    @Inject
+    Transactions transactions;
+
+    @Override
+    public String perform() {
+      try {
+        begin();
+        return "";
+      } catch (Exception failed) {
+        throw new IllegalStateException(failed);
+      }
+    }
+
+    abstract void begin() throws Exception;
+  }
+
+  @Declared
+  static class LookingUp extends Demarcating {
+    @Override
+    void begin() throws Exception {
+      Transactions.find().begin();
+    }
+  }
+
+  @Declared
+  static class Caching extends Demarcating {
+    @Override
+    void begin() throws Exception {
+      transactions.beginCached();
+    }
+  }
+
+  @Declared
+  static class Injecting extends Demarcating {
+    @Override
+    void begin() throws Exception {
+      transactions.beginInjected();
+    }
+  }
+
+  @Declared
+  static class Accepting extends Demarcating {
+    @Override
+    @AcceptUnsafe("SUPV08609")
+    void begin() throws Exception {
+      Transactions.find().begin();
+    }
+  }
+
   @Test
   void one_error_lists_all_handlers_that_cannot_work() {
     Throwable error = catchThrowable(() -> Application.start(
@@ -263,6 +348,11 @@ class HandlersTest {
             Hidden.class,
             OfSession.class,
             Child.class,
+            Transactions.class,
+            LookingUp.class,
+            Caching.class,
+            Injecting.class,
+            Accepting.class,
             NoTask.class)
         .close());
 
@@ -279,6 +369,9 @@ class HandlersTest {
         .containsPattern("SUPV08965.*Child")
         .containsPattern("SUPV08966.*Hidden")
         .containsPattern("SUPV08967.*RestrictedSession")
+        .containsPattern("SUPV08609.*LookingUp reaches .*LookingUp.begin")
+        .containsPattern("SUPV08609.*Caching reaches .*beginCached")
+        .doesNotContain("Injecting", "Accepting")
         .containsPattern("no task: .*NoTask");
   }
 }

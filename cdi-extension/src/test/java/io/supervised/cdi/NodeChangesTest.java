@@ -108,7 +108,7 @@ class NodeChangesTest {
   @ValueSource(strings = {"replicated", "distributed"})
   void a_child_hears_of_each_change_once_across_a_move_and_the_death_of_two_nodes(String registry) {
     try (Application a = start("a", "supervised.registry", registry, Janitor.class)) {
-      var unused = a.get(Janitor.class).heard(); // it has started
+      var _ = a.get(Janitor.class).heard(); // it has started
       try (Application b = start("b", "supervised.registry", registry, Janitor.class);
           Application c = start("c", "supervised.registry", registry, Janitor.class)) {
         c.supervisor().move("janitor", "b");

@@ -146,6 +146,9 @@ class QuietLogTest {
             QuietLogTest.class, scenario, TestPorts.draw(), folder)
         .options(
             "-Xmx384m",
+            // for the JVM's own warnings about Infinispan, as troubleshooting.md says
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
             "-Duser.language=en",
             "-Djava.util.logging.SimpleFormatter.format=%4$s %5$s%6$s%n")
         .run();
@@ -179,7 +182,7 @@ class QuietLogTest {
         Application node = start(port, stores, 0);
         jobs(node).get(0).submit(new Convert());
         awaitLine(log, "SUPV08868");
-        var unused = jobs(node).child(0).within(SOON).runAsync(Job::touch);
+        var _ = jobs(node).child(0).within(SOON).runAsync(Job::touch);
         awaitLine(log, "SUPV00156");
         RELEASED.countDown();
         node.close();

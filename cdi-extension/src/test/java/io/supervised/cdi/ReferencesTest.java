@@ -145,6 +145,7 @@ class ReferencesTest {
       lines.add(new Line(stub));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     List<Boolean> ownsLines() {
       return lines.stream().map(line -> line.owner() == this).toList();
     }

@@ -171,7 +171,7 @@ class TerminateEntitiesTest {
   void a_removed_coordinator_keeps_its_decision_until_an_operator_has_ended_the_unit() {
     ClusterSupervisor first = start(Stock.class, Sale.class);
     first.entities(Stock.class).get("tea").add();
-    var unused = first.entities(Sale.class).child("1").callAsync(Sale::complete);
+    var _ = first.entities(Sale.class).child("1").callAsync(Sale::complete);
     await().atMost(SOON).until(() -> faulty);
     first.restartChild("stock/tea");
     mayCommit = true;

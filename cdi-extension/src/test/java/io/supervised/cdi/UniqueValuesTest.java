@@ -174,7 +174,7 @@ class UniqueValuesTest {
     }
 
     void mailByTask(String address) {
-      var unused = self.schedule(Duration.ZERO, () -> {
+      var _ = self.schedule(Duration.ZERO, () -> {
         email = address;
         STALLED.release();
       });

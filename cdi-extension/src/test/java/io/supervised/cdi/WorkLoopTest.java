@@ -217,7 +217,7 @@ class WorkLoopTest {
 
     @Every("10ms")
     void purge() throws InterruptedException {
-      var unused = new CountDownLatch(1).await(30, TimeUnit.MILLISECONDS); // outlasts the loop
+      var _ = new CountDownLatch(1).await(30, TimeUnit.MILLISECONDS); // outlasts the loop
       if (purges++ == 0) {
         self.remind("purge", Duration.ZERO, new Purge());
       }

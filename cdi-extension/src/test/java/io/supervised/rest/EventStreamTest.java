@@ -116,7 +116,7 @@ class EventStreamTest {
 
   @Test
   void a_stopping_server_ends_the_stream_despite_a_pending_write() throws Exception {
-    var unused = open(7);
+    var _ = open(7);
     serverStops.set(true);
     awaitEnd();
   }

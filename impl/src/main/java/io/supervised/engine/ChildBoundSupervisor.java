@@ -46,6 +46,7 @@ public final class ChildBoundSupervisor implements InvocationHandler {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
     try {

@@ -29,7 +29,7 @@ record OutboxHost(NodeSlot slot, Duration deadline) implements LibraryOutbox.Hos
   @Override
   public Optional<NodeOutbox> outbox() {
     if (slot.current().flatMap(Node::currentActivation).isEmpty()) {
-      var unused = slot.nodeFor("The request", Optional.of(deadline));
+      var _ = slot.nodeFor("The request", Optional.of(deadline));
     }
     return slot.features().outbox;
   }

@@ -116,7 +116,7 @@ public class ScopedSupervisor implements Supervisor {
       ChildOperations operations = operations(ChildOperations.describeStart(full));
       var start = operations.start(full);
       OutsideEffects.Attempt attempt = OutsideEffects.beginOperation();
-      var unused = start.whenCompleteAsync(
+      var _ = start.whenCompleteAsync(
           (result, failure) -> attempt.continueWith(() -> {
             if (result == null) {
               Throwable reason = ChildOperations.reason(failure);

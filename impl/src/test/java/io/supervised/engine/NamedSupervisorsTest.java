@@ -169,8 +169,7 @@ class NamedSupervisorsTest {
         ChildSpec.of(Desk.class).named("waiting").argument("EUR").onlyOn("c").build();
     List<Supervisor> hasty = List.of(a.named("hasty"), b.named("hasty"));
     await().atMost(SOON).until(() -> {
-      var unused =
-          hasty.get(0).startChildAsync(waiting); // which may take longer than this deadline
+      var _ = hasty.get(0).startChildAsync(waiting); // which may take longer than this deadline
       return hasty.stream().allMatch(each -> each.find("waiting").isPresent());
     });
     Supervisor responsible =

@@ -243,7 +243,7 @@ final class PagedBank implements AutoCloseable {
     IntStream.range(0, SENDERS).forEach(sender -> account("sender" + sender).greet("receipts"));
     await().atMost(SOON).until(() -> account("receipts").add(0) == SENDERS);
     account("payer").add(0);
-    var unused = callers.submit(() -> {
+    var _ = callers.submit(() -> {
       // A unit that has the key itself makes no call after its method, when the payees may be gone.
       node.entities(Account.class)
           .child("payer")
@@ -262,7 +262,7 @@ final class PagedBank implements AutoCloseable {
   void commitWithoutApplying() {
     held.addAll(PAYEES);
     for (String payee : PAYEES) {
-      var unused = callers.submit(() -> node.restartChild("account/" + payee));
+      var _ = callers.submit(() -> node.restartChild("account/" + payee));
     }
     await().atMost(SOON).until(held::isEmpty);
     decide(true);

@@ -149,6 +149,7 @@ final class ReleasedBank implements AutoCloseable {
       return customer;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean sharesObjects() {
       return guarantor == this && memos.get("z") == memos.get("a");
     }

@@ -133,7 +133,7 @@ final class ReleasedDeposits {
             .get("undecided")
             .pay("key", List.of("unpaid", "uncreated"), List.of("wanted", "rival")))
         .isInstanceOf(DuplicateValueException.class);
-    var unused = entities().child("decided").callAsync(ReleasedDeposits::payDecided);
+    var _ = entities().child("decided").callAsync(ReleasedDeposits::payDecided);
     awaitOpenUnits();
   }
 

@@ -103,7 +103,7 @@ class StaleMemberTest {
     NodePartition.awaitOwners(node(returning), 2);
     assertCountersAdvanceTo(3, current);
 
-    var unused = letReturningNodeWin();
+    var _ = letReturningNodeWin();
 
     assertCountersAdvanceTo(4, returning);
     assertThat(problems()).doesNotContain("SUPV07908");

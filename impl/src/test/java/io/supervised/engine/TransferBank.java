@@ -149,10 +149,10 @@ final class TransferBank implements AutoCloseable {
 
     /** Makes a transfer in a task that ignores interrupts. */
     void payStubbornly(String to, long cents) {
-      var unused = self.schedule(Duration.ZERO, () -> {
+      var _ = self.schedule(Duration.ZERO, () -> {
         add(-cents);
         bank.observations.acquireUninterruptibly();
-        var unusedFlag = Thread.interrupted();
+        var _ = Thread.interrupted();
         try {
           accounts.get(to).add(cents);
         } finally {

@@ -110,7 +110,7 @@ final class Attempt implements JobContext {
       assignment = claimed;
       Verdict verdict = judge(claimed);
       worker.local().count(queue.name(), verdict.result());
-      var unused = repeating(Integer.MAX_VALUE, () -> {
+      var _ = repeating(Integer.MAX_VALUE, () -> {
         job.proxy().finish(permit.fence(), verdict);
         return verdict;
       });
@@ -264,7 +264,7 @@ final class Attempt implements JobContext {
     if (unneeded != null) {
       unneeded.cancel(false);
     }
-    var unused = Thread.interrupted();
+    var _ = Thread.interrupted();
     return interruption;
   }
 
@@ -306,7 +306,7 @@ final class Attempt implements JobContext {
       CompletableFuture<Boolean> wait = job.await(
               entity -> entity.isRunning(permit.fence()), running -> !running, WATCH_TIMEOUT)
           .toCompletableFuture();
-      var unused = wait.whenComplete((running, failed) -> {
+      var _ = wait.whenComplete((running, failed) -> {
         if (failed == null
             || Failures.withCauses(failed).anyMatch(NoSuchChildException.class::isInstance)) {
           interrupt(Interruption.ABANDONED);

@@ -7,6 +7,7 @@ import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Command;
 import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.Protocol.Withdrawal;
 import io.supervised.spi.OutboxReceiver;
 import io.supervised.spi.ValueCodec;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -70,12 +71,11 @@ public class CommittedRequests implements OutboxReceiver {
 
   /** Only a submission is idempotent by itself: a second cancellation could end a job that was retried meanwhile. */
   private static void toJob(Child<JobEntity> job, String id, Object request) {
-    if (request instanceof Submission submission) {
-      job.proxy().submit(submission);
-    } else if (request instanceof Command command) {
-      job.withIdempotencyKey(id).proxy().perform(command);
-    } else {
-      job.withIdempotencyKey(id).proxy().listen((Callback) request);
+    switch (request) {
+      case Submission submission -> job.proxy().submit(submission);
+      case Withdrawal withdrawal -> job.withIdempotencyKey(id).proxy().withdraw(withdrawal);
+      case Command command -> job.withIdempotencyKey(id).proxy().perform(command);
+      default -> job.withIdempotencyKey(id).proxy().listen((Callback) request);
     }
   }
 

@@ -147,7 +147,8 @@ public class JobEntity implements Operable {
   @Creates
   @Receive
   void submit(Submission submission) {
-    if (status != null && !hasOutlivedBatch()) {
+    boolean exists = status != null && !hasOutlivedBatch();
+    if (exists && !idempotencyKey.isEmpty()) {
       return;
     }
     result = null;
@@ -160,7 +161,9 @@ public class JobEntity implements Operable {
     key = placement.key();
     idempotencyKey = UUID.randomUUID().toString();
     context = List.copyOf(supervisor.currentActivation().orElseThrow().callContext());
-    startAt(requireNonNullElse(placement.start(), self.now().plus(placement.delay())));
+    if (!exists) { // a job that was withdrawn stays cancelled, but can now be retried
+      startAt(requireNonNullElse(placement.start(), self.now().plus(placement.delay())));
+    }
   }
 
   /** Such a job counts as expired. A batch with the same id is a new one, whose inputs may differ. */
@@ -192,7 +195,7 @@ public class JobEntity implements Operable {
     }
   }
 
-  /** A job that was withdrawn before its submission has no input. */
+  /** A job that was withdrawn has no input until its submission arrives. */
   private boolean canRetry() {
     return (status == JobStatus.FAILED || status == JobStatus.CANCELLED)
         && !idempotencyKey.isEmpty();
@@ -361,7 +364,7 @@ public class JobEntity implements Operable {
   void offerAfterCommit() {
     if (status == JobStatus.WAITING) {
       unoffered = true;
-      var unused = self.schedule(Duration.ZERO, this::offer);
+      var _ = self.schedule(Duration.ZERO, this::offer);
     }
   }
 

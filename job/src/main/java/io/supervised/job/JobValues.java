@@ -25,7 +25,7 @@ record JobValues(ValueCodec codec, Failures failures, ValueTypes types) {
     try {
       byte[] encoded = codec.encode(value);
       if (encoded.length > RESERVE) {
-        var unused = codec.encode(new byte[2 * encoded.length + RESERVE]);
+        var _ = codec.encode(new byte[2 * encoded.length + RESERVE]);
       }
       return encoded;
     } catch (SerializationException refused) {

@@ -92,7 +92,7 @@ public class JobWorker {
       if (busy) {
         TimeUnit.MILLISECONDS.sleep(BUSY_TICK_MILLIS);
       } else {
-        var unused = alert.tryAcquire(IDLE_TICK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = alert.tryAcquire(IDLE_TICK_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
   }
@@ -107,7 +107,7 @@ public class JobWorker {
         running |= client.tickAttempts();
       }
       try {
-        var unused = running && alert.tryAcquire(BUSY_TICK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = running && alert.tryAcquire(BUSY_TICK_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException again) {
         // The condition of the loop tells whether the attempts are interrupted too.
       }

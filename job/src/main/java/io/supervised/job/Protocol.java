@@ -35,7 +35,7 @@ final class Protocol {
     RETRY
   }
 
-  /** Cancels a job of a batch, even before its submission. */
+  /** Cancels a job, even before its submission. */
   record Withdrawal() {}
 
   /** The reminder of a job or a batch. */

@@ -8,10 +8,12 @@ import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.NoSuchChildException;
 import io.supervised.Supervisor;
+import io.supervised.job.Protocol.Command;
 import io.supervised.job.Protocol.JobRecord;
 import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.Protocol.Withdrawal;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Failures;
 import io.supervised.spi.Outbox;
@@ -28,6 +30,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +181,7 @@ final class QueueAccess {
   /** Waits with a latch, because a worker of a fork-join pool would run other tasks in {@code get}. */
   private static void awaitCreation(CompletableFuture<Void> call) {
     CountDownLatch ended = new CountDownLatch(1);
-    var unused = call.whenComplete((none, failure) -> ended.countDown());
+    var _ = call.whenComplete((none, failure) -> ended.countDown());
     try {
       ended.await();
       call.join();
@@ -202,19 +206,33 @@ final class QueueAccess {
       if (!(message instanceof Opening || outbox.hasSent(key) || exists(subject))) {
         throw Messages.unknown(subject);
       }
+      if (message == Command.CANCEL) {
+        withdrawUncommitted(subject);
+      }
       outbox.send(Map.of(key, CommittedRequests.codecOf(supervisor).encode(message)), null);
       return;
     }
-    var unusedOutbox = outbox.awaitCommitted(key);
+    var _ = outbox.awaitCommitted(key);
     Optional<ChildContext> sender = committingEntity();
     if (sender.isPresent()) {
       sender.get().sendReliably(entity, message);
     } else {
-      var unused = direct(subject, () -> {
+      var _ = direct(subject, () -> {
         call.accept(entity.proxy());
         return message;
       });
     }
+  }
+
+  /** A job that this transaction submits could otherwise begin before its cancellation arrives. */
+  private void withdrawUncommitted(Object subject) {
+    Stream<String> keys = subject instanceof Batch<?, ?> batch
+        ? IntStream.range(0, Batch.MAX_SIZE)
+            .mapToObj(index -> CommittedRequests.ofJob(JobIds.inBatch(batch.entityId(), index)))
+        : Stream.of(keyOf(subject));
+    byte[] withdrawal = CommittedRequests.codecOf(supervisor).encode(new Withdrawal());
+    outbox.sendFirst(
+        keys.takeWhile(outbox::hasSent).collect(Collectors.toMap(key -> key, _ -> withdrawal)));
   }
 
   /** An entity whose state follows the transaction commits its requests together with that state. */
@@ -264,7 +282,7 @@ final class QueueAccess {
                     ? Messages.absent(subject)
                     : failed))
         .thenApply(mapping);
-    var unused = result.whenComplete((value, cancelled) -> wait.cancel(false));
+    var _ = result.whenComplete((value, cancelled) -> wait.cancel(false));
     return result;
   }
 }

@@ -100,7 +100,7 @@ final class QueueClient {
 
   /** Returns whether the next tick should follow soon. */
   boolean tick() {
-    var unused = tickAttempts();
+    var _ = tickAttempts();
     if (isReportDue()) {
       report();
     }
@@ -167,7 +167,7 @@ final class QueueClient {
         taking ? requireNonNull(definition).limits() : null,
         attempts.values().stream()
             .map(Attempt::permit)
-            .sorted(Comparator.comparing(Permit::fence))
+            .sorted(Comparator.comparingLong(Permit::fence))
             .toList(),
         List.copyOf(done),
         List.copyOf(offers),

@@ -118,12 +118,12 @@ record QueueDefinition(
         members.positive("capacity", queue.capacity()));
   }
 
-  /** The delay after the failure of an attempt with that number. */
   /** Whether a limit lets only one job of a key or of a node run at a time. */
   boolean isSerial() {
     return limits.concurrency() == 1 || limits.perKey() == 1 || limits.perNode() == 1;
   }
 
+  /** The delay after the failure of an attempt with that number. */
   Duration backoffAfter(int attempt) {
     long doubled = (long) Math.scalb((double) backoff.toMillis(), attempt - 1); // saturates
     return Duration.ofMillis(

@@ -101,7 +101,7 @@ public class QueueEntity {
     boolean overtaken =
         last != null && last.token().equals(report.token()) && last.sequence() > report.sequence();
     if (overtaken || !grants.accept(report)) {
-      return List.of();
+      return new ArrayList<>();
     }
     lastReports.put(report.node(), report);
     woken.remove(report.node());
@@ -191,7 +191,7 @@ public class QueueEntity {
       for (ClusterNode node : idle) {
         woken.add(node);
         try {
-          var unused = JobWorker.on(supervisor, node.name()).runAsync(worker -> worker.wake(queue));
+          var _ = JobWorker.on(supervisor, node.name()).runAsync(worker -> worker.wake(queue));
         } catch (SupervisedException refused) {
           woken.remove(node);
         }

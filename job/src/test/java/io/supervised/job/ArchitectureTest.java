@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.supervised.engine.testing.CdiVersionRule;
 import io.supervised.engine.testing.MessageTextRule;
 
 @AnalyzeClasses(
@@ -26,10 +25,6 @@ class ArchitectureTest {
           "java..",
           "jakarta..",
           "org.jspecify..");
-
-  @ArchTest
-  static final ArchRule nothing_is_used_that_cdi_3_lacks =
-      CdiVersionRule.NOTHING_IS_USED_THAT_CDI_3_LACKS;
 
   @ArchTest
   static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;

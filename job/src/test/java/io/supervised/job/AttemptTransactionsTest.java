@@ -108,6 +108,9 @@ class AttemptTransactionsTest {
     @Inject
     TransactionManager manager;
 
+    /** Unlike the injected one, it fires no event when a transaction begins. */
+    TransactionManager resource = com.arjuna.ats.jta.TransactionManager.transactionManager();
+
     @Transactional
     void required(Work work) throws Exception {
       work.run();
@@ -124,10 +127,14 @@ class AttemptTransactionsTest {
       user.commit();
     }
 
-    void byManager(Work work) throws Exception {
+    private static void by(TransactionManager manager, Work work) throws Exception {
       manager.begin();
       work.run();
       manager.commit();
+    }
+
+    void byManager(boolean injected, Work work) throws Exception {
+      by(injected ? manager : resource, work);
     }
 
     @UnitOfWork
@@ -142,7 +149,8 @@ class AttemptTransactionsTest {
     SERVICE,
     REQUIRES_NEW,
     USER_TRANSACTION,
-    MANAGER;
+    MANAGER,
+    MANAGER_AS_RESOURCE;
 
     Class<? extends Scripted> handler() {
       return this == HANDLER || this == REQUIRES_NEW ? OwnTransaction.class : Plain.class;
@@ -154,7 +162,7 @@ class AttemptTransactionsTest {
         case SERVICE -> service().required(work);
         case REQUIRES_NEW -> service().requiresNew(work);
         case USER_TRANSACTION -> service().byUser(work);
-        case MANAGER -> service().byManager(work);
+        case MANAGER, MANAGER_AS_RESOURCE -> service().byManager(this == MANAGER, work);
       }
     }
   }

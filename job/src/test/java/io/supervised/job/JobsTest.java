@@ -452,7 +452,7 @@ class JobsTest {
     JobEntity entity = node.supervisor().entities(JobEntity.class).get("serial/poison");
 
     for (long permit = 1; permit < 20 && job.status() != JobStatus.FAILED; permit++) {
-      var unused = entity.claim(permit, "victim");
+      var _ = entity.claim(permit, "victim");
       cluster.elapse(Duration.ofMinutes(1));
     }
 

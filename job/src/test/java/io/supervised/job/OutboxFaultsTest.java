@@ -122,7 +122,7 @@ class OutboxFaultsTest {
   }
 
   @Test
-  void a_second_hand_over_changes_nothing() throws Exception {
+  void a_second_handoff_changes_nothing() throws Exception {
     Application node = shop.start();
     confirmations(node).pause();
     Job<String> job = confirmations(node).submit("twice", "twice");

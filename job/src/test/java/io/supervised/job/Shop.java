@@ -179,7 +179,7 @@ final class Shop implements AutoCloseable {
   }
 
   static void commit(Work work) throws Exception {
-    var unused = committed(() -> {
+    var _ = committed(() -> {
       work.run();
       return true;
     });

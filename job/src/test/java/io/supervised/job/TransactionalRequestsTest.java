@@ -299,6 +299,45 @@ class TransactionalRequestsTest {
   }
 
   @Test
+  void a_job_that_its_own_transaction_cancels_never_begins_unless_it_is_retried() throws Exception {
+    Callback callback = new Callback(customers().child("patient"), new Done("dropped"));
+    Job<String> dropped = confirmations(a).job("dropped");
+    Batch<String, String> batch = confirmations(a).batch("dropped");
+
+    commit(() -> {
+      confirmations(a).submit("dropped", "dropped");
+      batch.submit(List.of("dropped", "dropped"));
+      IntStream.range(0, 40).forEach(delaying -> dropped.whenEnded(callback));
+      dropped.cancel();
+      batch.cancel();
+      shop.order(a, "regretted").cancel();
+      confirmations(a).job("regretted").retry();
+    });
+
+    assertThat(dropped.status()).isEqualTo(JobStatus.CANCELLED);
+    assertThat(batch.whenDone(SOON).toCompletableFuture().get().cancelled()).isEqualTo(2);
+    assertThat(resultOf(confirmations(b).job("regretted"))).isEqualTo("confirmed regretted");
+    assertThat(shop.runsOf("dropped")).isEmpty();
+    dropped.retry();
+    assertThat(resultOf(dropped)).isEqualTo("confirmed dropped");
+  }
+
+  @Test
+  void a_run_can_be_cancelled_only_after_the_transaction_that_starts_it() throws Exception {
+    commit(() -> {
+      delivery(a, "hasty").start("parcel");
+      assertThatThrownBy(delivery(a, "hasty")::cancel).hasMessageContaining("SUPV08727");
+    });
+
+    commit(delivery(b, "hasty")::cancel);
+
+    await()
+        .atMost(SOON)
+        .until(() ->
+            delivery(a, "hasty").history().orElseThrow().status() == WorkflowStatus.CANCELLED);
+  }
+
+  @Test
   void the_jobs_of_a_serial_queue_arrive_in_the_order_of_their_submission() throws Exception {
     WorkQueue<Integer, Integer> queue = a.get(Jobs.class).of(Serial.class).forKey("account");
     List<Job<Integer>> jobs = new ArrayList<>();

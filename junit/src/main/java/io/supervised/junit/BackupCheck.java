@@ -303,7 +303,7 @@ public final class BackupCheck {
     /** Runs after all children were read, because a receiver may follow its sender in the backup. */
     void checkOutboxes() {
       outboxes.forEach((sender, outbox) -> {
-        var unused = outbox.stream()
+        var _ = outbox.stream()
             .filter(message -> !message.isEvent())
             .allMatch(message -> passes(
                 sender,
@@ -324,7 +324,7 @@ public final class BackupCheck {
       for (Deployed receiver : bean == null ? deployed.values() : List.of(deployed(bean))) {
         try {
           if (route.reaches(receiver.type())) {
-            var unused = receiver.values().readMessage(message.payload());
+            var _ = receiver.values().readMessage(message.payload());
             return;
           }
         } catch (SerializationException | IllegalArgumentException unreadable) {

@@ -98,7 +98,7 @@ final class NodeClassLoader extends URLClassLoader {
   }
 
   /** The container derives the root of the archive from the path of the URL, and reads the descriptor from its stream. */
-  @SuppressWarnings("deprecation") // URL.of needs Java 20
+  @SuppressWarnings("deprecation") // URL.of refuses a handler for files
   private static URL alias(Path location, byte[] content) throws IOException {
     return new URL(null, location.toUri().toString(), new URLStreamHandler() {
       @Override

@@ -93,6 +93,7 @@ class ServerResources implements Extension {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static Object placeholder(Class<?> type) {
     return Proxy.newProxyInstance(
         type.getClassLoader(),

@@ -6,6 +6,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import java.lang.annotation.Annotation;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -23,7 +24,7 @@ class SessionBeans implements Extension {
       for (String name : SHARED) {
         annotations.add(loader.loadClass(name));
       }
-      return annotations;
+      return Collections.unmodifiableSet(annotations);
     } catch (ClassNotFoundException noEjb) {
       return Set.of();
     }

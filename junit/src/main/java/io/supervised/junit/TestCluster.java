@@ -102,7 +102,7 @@ public final class TestCluster {
   public synchronized void elapse(Duration time) {
     // A child that is failing over has no timers yet. The wait is bounded, because some children
     // cannot start.
-    var unused = await(SETTLING, () -> once(members().allMatch(this::seesAllChildrenActive)));
+    var _ = await(SETTLING, () -> once(members().allMatch(this::seesAllChildrenActive)));
     lapse.elapse(time);
   }
 
@@ -156,7 +156,7 @@ public final class TestCluster {
 
   /** Waits until no member lists the node, because until then a call could still be routed to it. */
   void awaitEndOf(TestNode dead) {
-    var unused = await(PATIENCE, () -> once(members().noneMatch(node -> node.knows(dead))))
+    var _ = await(PATIENCE, () -> once(members().noneMatch(node -> node.knows(dead))))
         .orElseThrow(() -> new AssertionError("Some nodes take '" + dead.name() + "' for a member "
             + Durations.format(PATIENCE) + " after its end"));
   }
@@ -166,7 +166,7 @@ public final class TestCluster {
    * their timers. The wait is bounded, because some children never move or start.
    */
   void settle() {
-    var unused = await(
+    var _ = await(
         SETTLING,
         () -> once(members().allMatch(node -> node.isAtRest() && node.listsDeclaredChildren())));
   }

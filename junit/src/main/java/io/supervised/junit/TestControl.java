@@ -102,7 +102,7 @@ public final class TestControl {
 
   private void startChildrenOf(SupervisedBean bean) {
     for (String name : declaredNames(bean, node.localNode().name())) {
-      var unused = node.startChild(ChildSpec.of(bean.type()).named(name).build());
+      var _ = node.startChild(ChildSpec.of(bean.type()).named(name).build());
     }
   }
 

@@ -127,7 +127,7 @@ class BackupLedgerTest {
   void reminders_messages_and_results_must_fit_the_release(
       TestCluster cluster, @TempDir Path folder) {
     cluster.node(0).get(Alarm.class).set();
-    var unused = cluster.node(0).get(Till.class).refund("r-1");
+    var _ = cluster.node(0).get(Till.class).refund("r-1");
     Path backup = folder.resolve("alarm.backup");
     String url = cluster.node(0).get(ClusterSupervisor.class).adminUrl().orElseThrow();
     assertThat(CommandRunner.run(

@@ -98,7 +98,7 @@ class DurableEventsTest {
     @ReadOnly
     List<String> retryParked() {
       DeliveryOperations operations = new DeliveryOperations((LiveChild) self);
-      var unused = MailboxTask.submit(operations.child(), operations::retryParked);
+      var _ = MailboxTask.submit(operations.child(), operations::retryParked);
       return operations.list().stream()
           .filter(PendingDelivery::parked)
           .map(PendingDelivery::kind)

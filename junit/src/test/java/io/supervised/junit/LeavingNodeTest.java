@@ -40,8 +40,8 @@ class LeavingNodeTest {
     /** The single task comes last, so that all other work has fallen due when it runs. */
     void plan() {
       self.remind("reminder", Duration.ofDays(1), "reminder");
-      var unusedPeriodic = self.scheduleEvery(Duration.ofDays(1), () -> ran("periodic task"));
-      var unusedSingle = self.schedule(Duration.ofDays(365), () -> ran("task"));
+      var _ = self.scheduleEvery(Duration.ofDays(1), () -> ran("periodic task"));
+      var _ = self.schedule(Duration.ofDays(365), () -> ran("task"));
     }
 
     @Cron("0 0 1 1,7 *")

@@ -330,8 +330,7 @@ class UnitsOfWorkTest {
           int to = (from + 1 + random.nextInt(ids.length - 1)) % ids.length;
           String key = UUID.randomUUID().toString();
           Supplier<Long> transfer = () -> accounts.get(ids[from]).transfer(key, ids[to], 7);
-          var unused =
-              untilKnown(random.nextBoolean() ? transfer : () -> bank.atomically(transfer));
+          var _ = untilKnown(random.nextBoolean() ? transfer : () -> bank.atomically(transfer));
           synchronized (expected) {
             expected[from] -= 7;
             expected[to] += 7;

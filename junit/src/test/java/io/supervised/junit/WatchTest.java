@@ -350,7 +350,7 @@ class WatchTest {
     Signals changing = Signals.of(order.watch(Order::items), Long.MAX_VALUE);
     Signals other = Signals.of(order.watch(Order::items), Long.MAX_VALUE);
     AtomicInteger tests = new AtomicInteger();
-    var unused = order.await(Order::timedOut, any -> tests.incrementAndGet() < 0, HOUR);
+    var _ = order.await(Order::timedOut, any -> tests.incrementAndGet() < 0, HOUR);
     cluster.elapse(Duration.ZERO);
     assertThat(((Payment) payments.next()).status).isEqualTo("pending");
     ((List<?>) changing.next()).clear();

@@ -84,9 +84,9 @@ abstract class HoldRequest<T> {
 
   private void callRelease() {
     try {
-      var unused = child.call(releasing());
+      var _ = child.call(releasing());
     } catch (OutcomeUnknownException lost) {
-      var unused = child.call(releasing());
+      var _ = child.call(releasing());
     }
   }
 

@@ -97,7 +97,7 @@ final class LossWatch {
       // A failure proves nothing. If the child was terminated, the next wait creates one that lacks
       // the hold.
       wait = claim.awaitNode(holder -> !isLocal(holder), WAIT).toCompletableFuture();
-      var unused = wait.thenRun(this::lose);
+      var _ = wait.thenRun(this::lose);
     }
     return true;
   }

@@ -42,7 +42,7 @@ final class LossWatches implements AutoCloseable {
 
   private void check(LossWatch watch) {
     if (watch.check()) {
-      var unused = timer.schedule(() -> check(watch), CHECK_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(() -> check(watch), CHECK_MILLIS, TimeUnit.MILLISECONDS);
     } else {
       watched.remove(watch);
     }

@@ -34,7 +34,7 @@ final class PendingReleases implements AutoCloseable {
     claim.releaseAsync().whenComplete((released, failure) -> {
       if (failure != null) {
         failed.put(claim.id(), claim);
-        var unused = timer.schedule(() -> retry(claim.id()), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.schedule(() -> retry(claim.id()), RETRY_MILLIS, TimeUnit.MILLISECONDS);
       }
     });
   }

@@ -35,8 +35,8 @@ final class PermitRequest extends HoldRequest<SemaphoreChild> {
         .await(SemaphoreChild::holders, holders -> holders.contains(id()), Duration.ofNanos(nanos))
         .toCompletableFuture();
     try {
-      var unusedStage = turn.thenRun(admitted::countDown);
-      var unused = admitted.await(nanos, TimeUnit.NANOSECONDS);
+      var _ = turn.thenRun(admitted::countDown);
+      var _ = admitted.await(nanos, TimeUnit.NANOSECONDS);
     } finally {
       turn.cancel(false);
     }

@@ -57,7 +57,7 @@ final class RateLimitSweep implements Sweep {
         begun < MAX_ACTIVATIONS && !found.isEmpty() && activations.tryAcquire();
         begun++) {
       Limit limit = found.remove();
-      var unused = limit
+      var _ = limit
           .segment()
           .activate(limit.name())
           .whenComplete((reply, failure) -> activations.release());

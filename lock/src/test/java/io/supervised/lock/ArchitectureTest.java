@@ -4,7 +4,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.supervised.engine.testing.CdiVersionRule;
 import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
 
@@ -16,10 +15,6 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule no_wait_runs_other_tasks = WaitRule.NO_WAIT_RUNS_OTHER_TASKS;
-
-  @ArchTest
-  static final ArchRule nothing_is_used_that_cdi_3_lacks =
-      CdiVersionRule.NOTHING_IS_USED_THAT_CDI_3_LACKS;
 
   @ArchTest
   static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;

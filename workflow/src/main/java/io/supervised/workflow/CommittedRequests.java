@@ -48,7 +48,7 @@ public class CommittedRequests implements OutboxReceiver {
         new RunAccess(supervisor.entities(type), inboxes, typeAndId[1], supervisor.failures());
     Object request = codecOf(supervisor).decode(message);
     if (request instanceof List<?> input) {
-      var unused = run.read().isEmpty() && run.start(input.get(0));
+      var _ = run.read().isEmpty() && run.start(input.get(0));
     } else {
       run.read()
           .map(RunAccess.Committed::journal)

@@ -103,7 +103,7 @@ record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
         part.type.addParts(found, open);
       }
     }
-    return unchecked;
+    return Collections.unmodifiableList(unchecked);
   }
 
   private void addParts(Object value, Deque<Part> open) {

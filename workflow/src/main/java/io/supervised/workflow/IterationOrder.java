@@ -74,6 +74,7 @@ final class IterationOrder {
   }
 
   /** Changes a private copy, and returns it or its replacement. Throws if an owner does not accept a replacement. */
+  @SuppressWarnings("ReferenceEquality")
   Object fix(Object copy) throws ReflectiveOperationException {
     Object known = replacements.putIfAbsent(copy, copy);
     if (known != null) {
@@ -90,19 +91,24 @@ final class IterationOrder {
 
   @SuppressWarnings("unchecked") // a replacement has the interface of its original
   private Object rebuild(Object owner) throws ReflectiveOperationException {
-    if (owner instanceof Map) {
-      return rebuildMap((Map<Object, Object>) owner);
-    } else if (owner instanceof Collection) {
-      return rebuildCollection((Collection<Object>) owner);
-    } else if (owner instanceof Optional<?> optional) {
-      return optional.map(this::replacementOf);
-    } else if (owner instanceof Record) {
-      return rebuildRecord(owner);
-    } else if (owner instanceof Object[] elements) {
-      Arrays.setAll(elements, at -> replacementOf(elements[at]));
-    } else {
-      for (Field field : Values.fieldsOf(owner.getClass())) {
-        field.set(owner, replacementOf(field.get(owner)));
+    switch (owner) {
+      case Map<?, ?> _ -> {
+        return rebuildMap((Map<Object, Object>) owner);
+      }
+      case Collection<?> _ -> {
+        return rebuildCollection((Collection<Object>) owner);
+      }
+      case Optional<?> optional -> {
+        return optional.map(this::replacementOf);
+      }
+      case Record _ -> {
+        return rebuildRecord(owner);
+      }
+      case Object[] elements -> Arrays.setAll(elements, at -> replacementOf(elements[at]));
+      default -> {
+        for (Field field : Values.fieldsOf(owner.getClass())) {
+          field.set(owner, replacementOf(field.get(owner)));
+        }
       }
     }
     return owner;

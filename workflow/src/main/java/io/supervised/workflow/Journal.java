@@ -102,7 +102,7 @@ final class Journal {
   static void checkRoom(Object content, Values values) {
     ValueCodec codec = values.codec();
     int size = codec.encode(content).length;
-    var unused = codec.encode(new byte[size + size / RESERVE_DIVISOR]);
+    var _ = codec.encode(new byte[size + size / RESERVE_DIVISOR]);
   }
 
   /** Whether a request has taken effect, so that its repetition has none. */

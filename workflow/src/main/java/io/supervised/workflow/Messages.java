@@ -67,6 +67,13 @@ final class Messages {
         + ". Start a run with another id");
   }
 
+  static IllegalStateException cancelledBeforeCommit(String run) {
+    return new IllegalStateException(
+        "SUPV08727: The run '" + run
+            + "' cannot be cancelled in the transaction that starts it, because its steps could run first."
+            + " Start it only once it is wanted, roll the transaction back, or cancel it after the commit");
+  }
+
   static IllegalStateException tooManySignals(String run) {
     return new IllegalStateException("SUPV08708: The run '" + run
         + "' has received 1,000 signals. Send a stream of messages to an entity instead");

@@ -29,6 +29,7 @@ record StepCaptures(Values values, Class<?> workflowClass) implements ObjectSnap
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public boolean isOwn(Class<?> type) {
     return type.isHidden()
         || (type != Replay.class

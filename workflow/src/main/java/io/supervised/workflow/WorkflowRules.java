@@ -45,7 +45,7 @@ final class WorkflowRules {
   private WorkflowRules() {}
 
   static void check(Class<?> workflow) {
-    var unused = dataFields(workflow);
+    var _ = dataFields(workflow);
   }
 
   /** The fields in which a workflow could keep data by mistake. Throws if the class is invalid. */

@@ -79,7 +79,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
   public boolean start(I input) {
     roleCheck.run();
     Object stored = values.store(input);
-    var unused = access.name(); // refuses an invalid id
+    var _ = access.name(); // refuses an invalid id
     boolean deferred = outbox.joinsTransaction();
     if (read().isPresent() || (deferred && outbox.hasSent(access.subject()))) {
       return false;
@@ -118,6 +118,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
    * compensation. This method waits for a running {@linkplain Steps#unit unit}.
    *
    * @throws RunNotActiveException if the run does not exist, or has ended in another way
+   * @throws IllegalStateException in the JTA transaction that starts the run
    */
   public void cancel() {
     post(RunCommand.CANCEL);
@@ -136,10 +137,13 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
     roleCheck.run();
     boolean deferred = outbox.joinsTransaction();
     if (!deferred) {
-      var unused = outbox.awaitCommitted(access.subject());
+      var _ = outbox.awaitCommitted(access.subject());
     }
     Optional<RunAccess.Committed> run = deferred ? read() : access.read();
     if (run.isEmpty() && deferred && outbox.hasSent(access.subject())) {
+      if (request == RunCommand.CANCEL) {
+        throw Messages.cancelledBeforeCommit(access.name());
+      }
       send(request); // the same transaction starts the run
       return;
     }
@@ -202,7 +206,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
         () -> runs.child(access.id())
             .<RunOutcome>await(run -> run.runOutcome(), Objects::nonNull, timeout));
     CompletableFuture<R> result = wait.thenApply(this::resultOf);
-    var unused = result.whenComplete((value, cancelled) -> wait.cancel(false));
+    var _ = result.whenComplete((value, cancelled) -> wait.cancel(false));
     return result;
   }
 

@@ -14,7 +14,6 @@ import io.supervised.cdi.repetition.ObjectSnapshot;
 import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.LambdaCall;
-import io.supervised.engine.testing.CdiVersionRule;
 import io.supervised.engine.testing.MessageTextRule;
 import java.util.regex.Pattern;
 
@@ -59,10 +58,6 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule it_asks_the_frozen_decisions =
       noClasses().should().callMethod(CleanUpCode.class, "of", Class.class);
-
-  @ArchTest
-  static final ArchRule nothing_is_used_that_cdi_3_lacks =
-      CdiVersionRule.NOTHING_IS_USED_THAT_CDI_3_LACKS;
 
   @ArchTest
   static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;

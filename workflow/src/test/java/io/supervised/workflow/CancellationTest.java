@@ -242,7 +242,7 @@ class CancellationTest extends ScriptedRuns {
     play(steps -> {
       steps.onFailure(() -> effect(steps, "refund"));
       // The compiler attributes close() to the line of the try.
-      try (var unused = Stream.of(failIf(bug))) {
+      try (var _ = Stream.of(failIf(bug))) {
         effect(steps, "ship");
       }
     });

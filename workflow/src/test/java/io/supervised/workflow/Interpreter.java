@@ -84,13 +84,13 @@ abstract class Interpreter {
       }
       case RESOURCE_UNLESS_DONE -> {
         List<Program> undo = new ArrayList<>(code.handler());
-        try (Resource unused = () -> execute(undo, round, true)) {
+        try (Resource _ = () -> execute(undo, round, true)) {
           body.run();
           undo.clear();
         }
       }
       case RESOURCE -> {
-        try (Resource unused = () -> execute(code.handler(), round, true)) {
+        try (Resource _ = () -> execute(code.handler(), round, true)) {
           body.run();
         }
       }

@@ -68,7 +68,7 @@ final class DbSchedulerContender extends PooledContender {
 
   @Override
   public void submit(long input) {
-    var unused = requireNonNull(scheduler)
+    var _ = requireNonNull(scheduler)
         .scheduleIfNotExists(task.instance(UUID.randomUUID().toString(), input), Instant.now());
   }
 

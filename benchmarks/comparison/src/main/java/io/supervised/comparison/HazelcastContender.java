@@ -137,7 +137,7 @@ final class HazelcastContender implements Contender {
     ITopic<Tick> topic = node.getTopic("ticks");
     topic.addMessageListener(message -> subscriber.accept(message.getMessageObject()));
     return tick -> {
-      var unused = topic.publishAsync(tick);
+      var _ = topic.publishAsync(tick);
     };
   }
 

@@ -47,7 +47,7 @@ final class JobRunrContender extends PooledContender {
 
   @Override
   public void submit(long input) {
-    var unused = scheduler.enqueue(new Request(input));
+    var _ = scheduler.enqueue(new Request(input));
   }
 
   @Override

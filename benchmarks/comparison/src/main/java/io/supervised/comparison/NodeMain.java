@@ -107,7 +107,7 @@ final class NodeMain {
       case "writes" -> ProcessCounts.writes();
       case "allocated" -> ProcessCounts.allocatedBytes();
       case "each-life" ->
-        medianOfEach(IntStream.range(0, Integer.parseInt(question[1])), unused -> live());
+        medianOfEach(IntStream.range(0, Integer.parseInt(question[1])), _ -> live());
       case "attempts" -> contender.attempts();
       case "capacity" -> loadOn(question[1]).capacity(Integer.parseInt(question[2]));
       case "offer" ->

@@ -37,7 +37,7 @@ record OpenLoad(Supplier<CompletionStage<?>> calls, int inFlight) {
     long end = System.nanoTime() + seconds * SECOND;
     while (System.nanoTime() < end) {
       room.acquire();
-      var unused = call().whenComplete((value, failure) -> {
+      var _ = call().whenComplete((value, failure) -> {
         answered.add(failure == null && System.nanoTime() < end ? 1 : 0);
         room.release();
       });
@@ -92,7 +92,7 @@ record OpenLoad(Supplier<CompletionStage<?>> calls, int inFlight) {
         LockSupport.parkNanos(SECOND / 1_000);
       } else {
         made++;
-        var unused = call().handle((value, failure) -> {
+        var _ = call().handle((value, failure) -> {
           outcomes.accept(failure, sent);
           return value;
         });

@@ -109,7 +109,7 @@ final class PekkoContender implements Contender {
 
   /** What gets no answer, as many of the first ones do, is asked again. */
   private void start(int counter, Semaphore room) {
-    var unused = ask(START | counter).whenComplete((answer, failed) -> {
+    var _ = ask(START | counter).whenComplete((answer, failed) -> {
       if (failed == null) {
         room.release();
       } else {

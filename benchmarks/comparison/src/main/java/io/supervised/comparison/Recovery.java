@@ -54,15 +54,14 @@ final class Recovery {
   }
 
   private void ask(int counter, ScheduledExecutorService pauses) {
-    var unused = Answers.within(PATIENCE_MILLIS, () -> contender.add(counter, 1))
+    var _ = Answers.within(PATIENCE_MILLIS, () -> contender.add(counter, 1))
         .whenComplete((value, failed) -> {
           room.release();
           if (failed == null) {
             firstAnswer.accumulate(System.nanoTime() - begun);
             silent.decrementAndGet();
           } else if (!pauses.isShutdown()) {
-            var unusedTask =
-                pauses.schedule(() -> due.add(counter), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = pauses.schedule(() -> due.add(counter), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
           }
         });
   }

@@ -36,6 +36,6 @@ final class SupervisedJobs extends PooledContender {
 
   @Override
   public void submit(long input) {
-    var unused = queue.submit(UUID.randomUUID().toString(), input);
+    var _ = queue.submit(UUID.randomUUID().toString(), input);
   }
 }

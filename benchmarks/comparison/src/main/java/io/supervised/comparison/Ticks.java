@@ -50,7 +50,7 @@ final class Ticks {
 
   private void received(Tick tick) {
     LONGS.setRelease(shared, node * SLOT_BYTES + Long.BYTES, System.nanoTime() - tick.sentNanos());
-    long unused = (long) LONGS.getAndAdd(shared, node * SLOT_BYTES, 1L);
+    var _ = (long) LONGS.getAndAdd(shared, node * SLOT_BYTES, 1L);
   }
 
   /** The ticks per second that all three nodes have received. */

@@ -60,7 +60,7 @@ final class Watch {
     void ask(long now) {
       waiting = true;
       long since = silentSince == 0 ? now : silentSince;
-      var unused = Answers.within(PATIENCE_MILLIS, () -> contender.add(counter, 0))
+      var _ = Answers.within(PATIENCE_MILLIS, () -> contender.add(counter, 0))
           .whenComplete((value, failure) -> note(since, failure != null));
     }
 

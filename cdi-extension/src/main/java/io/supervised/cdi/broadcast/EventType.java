@@ -27,20 +27,19 @@ record EventType(Class<?> raw, List<EventType> arguments) {
   }
 
   private static EventType of(Type type, Map<Type, EventType> variables) {
-    if (type instanceof Class<?> plain) {
-      return plain.isArray()
-          ? of(plain.getComponentType()).array()
-          : new EventType(plain, List.of());
-    } else if (type instanceof GenericArrayType array) {
-      return of(array.getGenericComponentType(), variables).array();
-    } else if (type instanceof ParameterizedType generic) {
-      return new EventType(
-          (Class<?>) generic.getRawType(),
-          Stream.of(generic.getActualTypeArguments())
-              .map(argument -> of(argument, variables))
-              .toList());
-    }
-    return variables.getOrDefault(type, UNKNOWN);
+    return switch (type) {
+      case Class<?> plain ->
+        plain.isArray() ? of(plain.getComponentType()).array() : new EventType(plain, List.of());
+      case GenericArrayType array ->
+        of(array.getGenericComponentType(), variables).array();
+      case ParameterizedType generic ->
+        new EventType(
+            (Class<?>) generic.getRawType(),
+            Stream.of(generic.getActualTypeArguments())
+                .map(argument -> of(argument, variables))
+                .toList());
+      case null, default -> variables.getOrDefault(type, UNKNOWN);
+    };
   }
 
   private EventType array() {

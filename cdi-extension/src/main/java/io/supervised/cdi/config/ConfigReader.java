@@ -55,7 +55,7 @@ public final class ConfigReader {
 
   private Configuration node(String defaultCluster, boolean isTest) {
     keys.checkEncoding();
-    var unused = keys.dataSource(ProductionDefaults.KEY);
+    var _ = keys.dataSource(ProductionDefaults.KEY);
     Configuration defaults = Configuration.defaults();
     ClusterOptions cluster = defaults.cluster();
     Optional<String> name = keys.text("supervised.node.name", NAME_FORM, ConfigReader::isName);

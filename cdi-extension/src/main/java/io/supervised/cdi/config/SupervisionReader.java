@@ -82,17 +82,9 @@ final class SupervisionReader {
   }
 
   private ThreadKind threads(ThreadKind usual) {
-    return keys.word(
-            "supervised.threads",
-            "'auto', 'platform', or, from Java 21 on, 'virtual'",
-            SupervisionReader::isThreadKind)
+    return keys.word("supervised.threads", "'auto', 'platform' or 'virtual'", KINDS::containsKey)
         .map(given -> KINDS.getOrDefault(given, usual))
         .orElse(usual);
-  }
-
-  private static boolean isThreadKind(String given) {
-    ThreadKind kind = KINDS.get(given);
-    return kind != null && kind.isAvailable();
   }
 
   private Optional<ServerExecutor> serverExecutor(ExecutorLookup lenders) {

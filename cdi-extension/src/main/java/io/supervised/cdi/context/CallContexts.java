@@ -95,7 +95,7 @@ public final class CallContexts {
 
   /** Looks up the application's beans, so that a mistake fails the start instead of the first call. */
   public void start() {
-    var unused = participants();
+    var _ = participants();
     transactions.checkCallbacks();
   }
 

@@ -9,7 +9,6 @@ import jakarta.enterprise.inject.spi.Bean;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +39,7 @@ final class HandlerCheck {
   static List<String> problems(Class<?> type, Bean<?> bean) {
     HandlerCheck check = new HandlerCheck(type, bean);
     check.checkScope();
-    Declarations.typesOf(type).stream()
-        .filter(each -> each.isAnnotationPresent(Handler.class))
-        .flatMap(each -> Stream.of(each.getMethods()))
-        .filter(method -> !Modifier.isStatic(method.getModifiers()))
-        .forEach(check::checkMethod);
+    Declarations.handlerMethodsOf(type).forEach(check::checkMethod);
     return check.problems;
   }
 

@@ -39,6 +39,7 @@ record ConstraintCopy(Description description) implements ConstraintDescriptor<A
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public Annotation getAnnotation() {
     Class<?> named = description.type("annotation");
     Class<?> type = named.isAnnotation() ? named : Annotation.class;

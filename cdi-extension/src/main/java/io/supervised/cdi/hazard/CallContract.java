@@ -16,6 +16,7 @@ import java.lang.reflect.WildcardType;
 import java.nio.Buffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Enumeration;
@@ -212,7 +213,7 @@ record CallContract(Executable method, List<Operand> operands, boolean view) {
     } else if (!peeks) {
       actions.add(Action.ADVANCE);
     }
-    return actions;
+    return Collections.unmodifiableSet(actions);
   }
 
   /** The JDK declares a container that it only reads with a wildcard, as in {@code List<? extends T>}. */

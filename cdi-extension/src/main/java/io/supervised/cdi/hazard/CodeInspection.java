@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.Supervisor;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.transaction.UnitBeans;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.child.bean.EntityType;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -154,6 +155,19 @@ public final class CodeInspection {
     }
     return new Findings(
         List.copyOf(hazards), forking, new CreatedExceptions(graph, sites, supervised));
+  }
+
+  /** The reasons in the code of these handlers, and in what they call, for which their attempts cannot be ended safely. */
+  public List<String> inspectHandlers(Collection<Class<?>> handlers) {
+    CallGraph graph = new CallGraph(classes, ApplicationClasses.of(handlers));
+    return handlers.stream()
+        .flatMap(handler -> new LookedUpTransactions(graph)
+            .from(
+                handler,
+                Declarations.handlerMethodsOf(handler)
+                    .flatMap(method -> graph.find(handler, CallGraph.signature(method)).stream())
+                    .toList()))
+        .toList();
   }
 
   private static Stream<Executable> withReceivedLambdas(Method unit, ReceiverTracer receivers) {

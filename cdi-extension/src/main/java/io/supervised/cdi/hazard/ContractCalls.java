@@ -11,6 +11,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EventObject;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -266,7 +267,7 @@ final class ContractCalls {
       if (ofApi || !ObjectKinds.isOfJdk(type)) {
         results.add(model.unknown);
       }
-      return results;
+      return Collections.unmodifiableCollection(results);
     }
 
     /** The operands that the result can be a view of. */

@@ -45,18 +45,19 @@ public final class DataClasses {
   }
 
   private static Stream<Class<?>> classesIn(Type type) {
-    if (type instanceof Class<?> plain) {
-      return plain.isArray() ? classesIn(plain.getComponentType()) : Stream.of(plain);
-    } else if (type instanceof ParameterizedType generic) {
-      return Stream.concat(
-              Stream.of(generic.getRawType()), Stream.of(generic.getActualTypeArguments()))
-          .flatMap(DataClasses::classesIn);
-    } else if (type instanceof WildcardType wildcard) {
-      return Stream.of(wildcard.getUpperBounds()).flatMap(DataClasses::classesIn);
-    }
-    return type instanceof GenericArrayType array
-        ? classesIn(array.getGenericComponentType())
-        : Stream.empty();
+    return switch (type) {
+      case Class<?> plain ->
+        plain.isArray() ? classesIn(plain.getComponentType()) : Stream.of(plain);
+      case ParameterizedType generic ->
+        Stream.concat(Stream.of(generic.getRawType()), Stream.of(generic.getActualTypeArguments()))
+            .flatMap(DataClasses::classesIn);
+      case WildcardType wildcard ->
+        Stream.of(wildcard.getUpperBounds()).flatMap(DataClasses::classesIn);
+      default ->
+        type instanceof GenericArrayType array
+            ? classesIn(array.getGenericComponentType())
+            : Stream.empty();
+    };
   }
 
   private static boolean addsOnlyData(Class<?> type) {

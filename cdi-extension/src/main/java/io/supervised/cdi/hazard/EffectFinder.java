@@ -416,7 +416,7 @@ final class EffectFinder {
                 field -> values.addAll(model.ofType(model.read(record, field), field.getType())));
       }
     }
-    var unused = contracts.apply(
+    var _ = contracts.apply(
         call.with(List.of(values)),
         files.resolve(Objects.class, "hashCode(Ljava/lang/Object;)I").orElseThrow());
   }
@@ -467,7 +467,7 @@ final class EffectFinder {
     }
     List<Node> created = List.of(created(lambda, lambda.owner()));
     operands.add(0, created);
-    var unused = invoke(new Call(frame, lambda, operands), false);
+    var _ = invoke(new Call(frame, lambda, operands), false);
     return created;
   }
 

@@ -86,6 +86,13 @@ interface HazardLog extends BasicLogger {
   String commitsAfterTimeout(String unit);
 
   @Message(
+      id = 8609,
+      value =
+          "The handler %s reaches %s, which begins a transaction with a %s from JNDI. An attempt that is cancelled or timed out could still commit it."
+              + " Inject that object into a field with @Resource instead")
+  String lookedUpTransaction(String handler, String place, String type);
+
+  @Message(
       id = 8734,
       value =
           "%s starts work on another thread with %s() outside a step, so each replay repeats its calls."

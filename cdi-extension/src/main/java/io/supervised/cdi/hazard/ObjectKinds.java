@@ -210,6 +210,7 @@ public final class ObjectKinds {
     return type.isPrimitive() || (isOfJdk(type) && type != Enum.class && isValue(type));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public static boolean isOfJdk(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     return loader == null || loader == PLATFORM;

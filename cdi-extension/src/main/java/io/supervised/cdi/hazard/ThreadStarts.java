@@ -42,8 +42,8 @@ final class ThreadStarts {
       Timer.class, "schedule.*",
       Event.class, "fireAsync");
 
-  /** The same for the types that Java 17 lacks. */
-  private static final Pattern STARTING_IN_LATER_RELEASES = Pattern.compile(
+  /** The same by name, because some of these types are previews. */
+  private static final Pattern STARTING_BY_NAME = Pattern.compile(
       "java/.*/(Thread\\$Builder.*\\.start|StructuredTaskScope.*\\.fork|Gatherers\\.mapConcurrent)");
 
   private final CallGraph graph;
@@ -159,9 +159,7 @@ final class ThreadStarts {
     return STARTING.entrySet().stream()
             .anyMatch(each -> each.getKey().isAssignableFrom(site.owner())
                 && site.name().matches(each.getValue()))
-        || STARTING_IN_LATER_RELEASES
-            .matcher(site.step().owner() + "." + site.name())
-            .matches();
+        || STARTING_BY_NAME.matcher(site.step().owner() + "." + site.name()).matches();
   }
 
   private static boolean callsAsynchronousMethod(CallGraph graph, Site site) {

@@ -311,7 +311,7 @@ final class VirtualCalls {
           operands.add(events.isEmpty() ? List.of(model.unknown) : events);
         }
         if (matches && (finder.isOwn(observer.getKey()) || !observesAnything(method))) {
-          var unused = finder.run(call.with(operands), method, bean);
+          var _ = finder.run(call.with(operands), method, bean);
         }
       }
     }

@@ -56,6 +56,7 @@ final class AsynchronousRuns {
     return committing;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private synchronized boolean mayCommit(CompletableFuture<@Nullable Object> run) {
     boolean wanted = run == latest && (answer == null || !answer.isDone());
     if (wanted) {

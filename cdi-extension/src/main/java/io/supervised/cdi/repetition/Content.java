@@ -195,6 +195,7 @@ record Content(Object state, @Nullable Runnable reset) {
         && IntStream.range(0, now.length).allMatch(at -> isSame(before[at], now[at]));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   static boolean isSame(@Nullable Object before, @Nullable Object now) {
     return before == now
         || (before != null

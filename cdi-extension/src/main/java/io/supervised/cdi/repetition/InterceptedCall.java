@@ -104,6 +104,7 @@ final class InterceptedCall {
   /**
    * Runs Fault Tolerance. If there are no other interceptors, a conflict stays hidden, in case it has a lower priority.
    */
+  @SuppressWarnings("ReferenceEquality")
   @Nullable
   Object aroundFaultTolerance(InvocationContext invocation) throws Exception {
     Object result = proceedNoticingFailure(invocation);

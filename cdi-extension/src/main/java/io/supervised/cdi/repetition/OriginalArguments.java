@@ -66,6 +66,7 @@ final class OriginalArguments implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public boolean equals(@Nullable Object other) {
       return other instanceof PartKey key
           && key.object == object

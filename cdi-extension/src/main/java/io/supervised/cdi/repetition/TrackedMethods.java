@@ -15,6 +15,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,7 +75,7 @@ public final class TrackedMethods {
         tracked.add(method);
       }
     }
-    return tracked;
+    return Collections.unmodifiableSet(tracked);
   }
 
   public static boolean canIntercept(int modifiers) {

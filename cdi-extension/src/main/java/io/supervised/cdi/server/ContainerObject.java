@@ -7,7 +7,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Holds an object of the container. It replaces the instance handles of CDI 4, which CDI 3 lacks. */
+/** Holds the object of a bean that is already resolved. */
 final class ContainerObject<T> {
 
   private final Bean<T> bean;

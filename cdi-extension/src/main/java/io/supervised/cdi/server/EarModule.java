@@ -59,6 +59,7 @@ record EarModule(
         : Optional.empty();
   }
 
+  @SuppressWarnings("ReferenceEquality")
   boolean has(Class<?> type) {
     return type.getClassLoader() == loader && contains.test(type);
   }

@@ -45,8 +45,7 @@ public final class GridPreloader {
     for (String line : list.lines().toList()) {
       String[] names = line.split(" ", -1);
       for (int at = 1; at < names.length; at++) {
-        var unused =
-            Class.forName(names[0] + "." + names[at], false, loader).getFields(); // links it
+        var _ = Class.forName(names[0] + "." + names[at], false, loader).getFields(); // links it
       }
     }
   }

@@ -29,6 +29,7 @@ final class ModuleSettings {
   private ModuleSettings() {}
 
   /** The keys by module, except those that would make no difference, and those of a module with a node of its own. */
+  @SuppressWarnings("ReferenceEquality")
   static Map<String, Set<String>> ignored(ClassLoader application, List<EarModule> modules) {
     Map<String, Set<String>> ignored = new TreeMap<>();
     Set<String> seen = new HashSet<>();

@@ -131,11 +131,5 @@ public final class HealthProbes {
     public boolean isAlternative() {
       return false;
     }
-
-    /** An abstract method of CDI 3 that CDI 4 has removed. */
-    @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"})
-    public boolean isNullable() {
-      return false;
-    }
   }
 }

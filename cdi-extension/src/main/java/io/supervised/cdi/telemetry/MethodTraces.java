@@ -23,6 +23,7 @@ import io.supervised.spi.HandlerCall;
 import jakarta.inject.Scope;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +46,7 @@ final class MethodTraces implements ContextPropagation {
   /** The tracer, and the propagator that encodes the current trace for another node. */
   private record Tracing(Tracer tracer, TextMapPropagator propagator) {}
 
+  @SuppressWarnings("ReferenceEquality")
   void begin(OpenTelemetry telemetry) {
     TracerProvider provider = telemetry.getTracerProvider();
     if (provider != TracerProvider.noop()) {
@@ -147,6 +149,7 @@ final class MethodTraces implements ContextPropagation {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public List<String> capture(String child, boolean direct) {
     Tracing present = tracing;
     if (direct || present == null) {
@@ -161,7 +164,7 @@ final class MethodTraces implements ContextPropagation {
       written.add(name);
       written.add(value);
     });
-    return written;
+    return Collections.unmodifiableList(written);
   }
 
   @Override
@@ -219,6 +222,7 @@ final class MethodTraces implements ContextPropagation {
   private static final class NamesAndValues implements TextMapGetter<List<String>> {
 
     @Override
+    @SuppressWarnings("deprecation") // it is abstract in the versions that servers have
     public Iterable<String> keys(List<String> carrier) {
       List<String> names = new ArrayList<>();
       for (int i = 0; i + 1 < carrier.size(); i += 2) {

@@ -112,7 +112,7 @@ final class MicrometerExport implements MetricExport {
         ? PAUSE_BEFORE_JOIN_NANOS
         : Math.max(PAUSE_NANOS, PAUSES_BETWEEN_READINGS * (System.nanoTime() - begun));
     // After the close, the rejection ends this task.
-    var unused = thread.schedule(this::readPeriodically, pause, TimeUnit.NANOSECONDS);
+    var _ = thread.schedule(this::readPeriodically, pause, TimeUnit.NANOSECONDS);
   }
 
   /** Does not wait for another reading, because a registry may hold its own lock while it asks for a value. */

@@ -59,7 +59,7 @@ public final class CommitGuard {
         new Guarded(registry, work, true, bean), code::call);
   }
 
-  /** Notifies an observer of cluster-wide or durable events. */
+  /** Notifies observers on a thread of the node. */
   public void aroundObserver(Runnable notification) {
     InterruptibleWork work = requireNonNull(InterruptibleWork.current());
     CURRENT.<Runnable, RuntimeException, RuntimeException>with(
@@ -93,7 +93,7 @@ public final class CommitGuard {
 
   /** Guards the transaction that has begun on this thread. */
   static void transactionBegan() {
-    var unused = watchOfThisThread();
+    var _ = watchOfThisThread();
   }
 
   /** Null without an active transaction, or on a thread that the node never interrupts. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Replaces the {@link UserTransaction} in a field of a child, and reports the transactions that its methods demarcate. */
 record TrackedUserTransaction(UserTransaction delegate, TransactionRegistry registry)
-    implements ForwardingUserTransaction {
+    implements UserTransaction {
   @Override
   public void begin() throws NotSupportedException, SystemException {
     delegate.begin();
@@ -56,6 +56,21 @@ record TrackedUserTransaction(UserTransaction delegate, TransactionRegistry regi
     } finally {
       settle(null);
     }
+  }
+
+  @Override
+  public void setRollbackOnly() throws SystemException {
+    delegate.setRollbackOnly();
+  }
+
+  @Override
+  public int getStatus() throws SystemException {
+    return delegate.getStatus();
+  }
+
+  @Override
+  public void setTransactionTimeout(int seconds) throws SystemException {
+    delegate.setTransactionTimeout(seconds);
   }
 
   private static void settle(@Nullable Throwable thrown) {

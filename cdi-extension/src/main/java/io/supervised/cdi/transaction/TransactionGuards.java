@@ -1,7 +1,6 @@
 package io.supervised.cdi.transaction;
 
 import io.supervised.engine.base.stub.Declarations;
-import io.supervised.spi.Handler;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
@@ -28,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the transactions of all beans to the {@link CommitGuard}, as does {@link GuardedUserTransaction}. */
+/** Reports the transactions of all beans to the {@link CommitGuard}, as does {@link GuardedResource}. */
 public final class TransactionGuards {
 
   public static final List<Class<?>> BEANS = List.of(AroundMethod.class, AtBegin.class);
@@ -85,14 +84,19 @@ public final class TransactionGuards {
     }
   }
 
-  /** TomEE invokes the bridge method of a generic view, which cannot have a binding of its own. A final method forbids that of the class. */
+  /** TomEE invokes the bridge method of a generic view, which cannot have a binding of its own. A callable final method forbids that of the class. */
   private static boolean needsClassBinding(AnnotatedType<?> type) {
     return isSessionBean(type)
         && Stream.of(type.getJavaClass().getMethods()).anyMatch(Method::isBridge)
         && type.getMethods().stream()
             .map(AnnotatedMethod::getJavaMember)
-            .filter(method -> method.getDeclaringClass() != Object.class)
+            .filter(TransactionGuards::isCallable)
             .noneMatch(method -> Modifier.isFinal(method.getModifiers()));
+  }
+
+  private static boolean isCallable(Method method) {
+    return method.getDeclaringClass() != Object.class
+        && (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0;
   }
 
   private static boolean isSessionBean(AnnotatedType<?> type) {
@@ -117,9 +121,7 @@ public final class TransactionGuards {
               ? Modifier.isPublic(method.getJavaMember().getModifiers())
               : all || TransactionalBeans.isTransactional(method))
           .map(AnnotatedMethod::getJavaMember)
-          .filter(method -> method.getDeclaringClass() != Object.class
-              && (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL))
-                  == 0)
+          .filter(method -> isCallable(method) && !Modifier.isFinal(method.getModifiers()))
           .collect(Collectors.toSet());
     } catch (LinkageError | TypeNotPresentException optionalLibrary) {
       TransactionLog.LOG.tracef(optionalLibrary, "the methods of %s cannot be read", bean);
@@ -146,9 +148,7 @@ public final class TransactionGuards {
   }
 
   private static boolean isOfLibrary(Class<?> bean, Method method) {
-    return Declarations.typesOf(bean).stream()
-        .filter(type -> type.isAnnotationPresent(Handler.class))
-        .flatMap(type -> Stream.of(type.getMethods()))
+    return Declarations.handlerMethodsOf(bean)
         .anyMatch(declared -> declared.getName().equals(method.getName())
             && declared.getParameterCount() == method.getParameterCount());
   }

@@ -303,7 +303,7 @@ class ForkJoinCallersTest {
     step = () -> askService(worker.newFuture());
     CompletableFuture<Integer> status = new CompletableFuture<>();
     worker.call(() -> {
-      var unused = status.completeAsync(registry::getTransactionStatus, worker.pool());
+      var _ = status.completeAsync(registry::getTransactionStatus, worker.pool());
       inRequest(account::takeStep);
       return account;
     });

@@ -211,7 +211,7 @@ class SlowProviderTest {
     @Override
     public boolean holds(Runnable acknowledgement) {
       count.incrementAndGet();
-      var unused = released.thenRun(acknowledgement);
+      var _ = released.thenRun(acknowledgement);
       return true;
     }
   }

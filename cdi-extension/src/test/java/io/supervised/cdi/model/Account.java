@@ -165,7 +165,7 @@ public abstract class Account implements Payee {
   @ReadOnly
   public void resolveParked(boolean retry) {
     DeliveryOperations operations = new DeliveryOperations((LiveChild) self);
-    var unused = MailboxTask.submit(
+    var _ = MailboxTask.submit(
         operations.child(), retry ? operations::retryParked : operations::discardParked);
   }
 

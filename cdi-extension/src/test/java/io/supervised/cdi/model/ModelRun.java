@@ -262,7 +262,7 @@ final class ModelRun {
       case KILL -> kill(node, value);
       case FULL_RESTART -> {
         cluster.dump("supervised_index");
-        var unused = vouchers.changeSome(value);
+        var _ = vouchers.changeSome(value);
         withPendingDeliveries(() -> cluster.restartRestoring("supervised_index"), value);
       }
       case RESTORE_ENTRIES -> restoreEntries(node, value);
@@ -324,7 +324,8 @@ final class ModelRun {
               id, items.stream().mapToInt(item -> item).sum(), items);
         })
         .filter(row -> row.sum() > 0)
-        .sorted(Comparator.comparing(Account.Wallet.Row::sum).thenComparing(Account.Wallet.Row::id))
+        .sorted(
+            Comparator.comparingInt(Account.Wallet.Row::sum).thenComparing(Account.Wallet.Row::id))
         .toList();
     EntityQuery all = wallets(node).query();
     assertThat(all.greaterThan("sum", 0)
@@ -446,7 +447,7 @@ final class ModelRun {
 
   private static void closeAndThrow(Account account, int value) {
     rejected(() -> {
-      var unused = switch (value % 3) {
+      var _ = switch (value % 3) {
         case 0 -> account.closeAndCrash(value);
         case 1 -> account.closeAndFailAtomically(value);
         default -> account.closeAndRollBack(value);

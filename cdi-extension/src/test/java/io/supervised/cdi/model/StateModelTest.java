@@ -41,6 +41,10 @@ class StateModelTest {
   @Test
   @Tag("nodes")
   void the_cluster_behaves_like_a_map() throws IOException {
+    checkSeeds();
+  }
+
+  private void checkSeeds() throws IOException {
     Instant end = Instant.now().plus(DURATION);
     long seed = FIRST_SEED;
     do {
@@ -55,7 +59,7 @@ class StateModelTest {
   void the_cluster_behaves_like_a_map_while_only_a_database_has_its_passivated_children()
       throws IOException {
     inDatabase = true;
-    the_cluster_behaves_like_a_map();
+    checkSeeds();
   }
 
   private void check(long seed, List<Step> steps) throws IOException {

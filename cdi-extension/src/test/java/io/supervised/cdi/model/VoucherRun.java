@@ -176,7 +176,7 @@ final class VoucherRun {
   void checkQueries(int value) {
     List<Voucher.Amount> rows = model.entrySet().stream()
         .map(each -> new Voucher.Amount(each.getKey(), each.getValue().amount()))
-        .sorted(Comparator.comparing(Voucher.Amount::amount))
+        .sorted(Comparator.comparingInt(Voucher.Amount::amount))
         .toList();
     EntityQuery all = vouchers(value).query();
     assertThat(all.orderBy("amount").page(Voucher.Amount.class, null, 100).rows())

@@ -87,7 +87,7 @@ class LibraryArgumentsTest {
     }
 
     void limit(RateLimiter limiter) {
-      var unused = limiter.tryAcquire();
+      var _ = limiter.tryAcquire();
     }
 
     String serialize(ObjectMapper mapper) throws IOException {

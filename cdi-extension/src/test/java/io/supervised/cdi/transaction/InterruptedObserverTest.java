@@ -4,23 +4,30 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
+import io.supervised.ClusterNode;
 import io.supervised.Entities;
 import io.supervised.Keep;
+import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
+import io.supervised.event.NodeUp;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +37,7 @@ class InterruptedObserverTest {
 
   private static volatile JtaRows rows;
   private static volatile CountDownLatch waiting;
+  private static volatile Semaphore release;
 
   record Booked(String row) {}
 
@@ -70,28 +78,60 @@ class InterruptedObserverTest {
     void everywhere(@Observes @ClusterWide Booked event) throws Exception {
       write(event);
     }
+  }
 
-    private static void write(Booked event) throws Exception {
-      rows.insert(event.row());
-      if (event.row().equals("half")) {
-        waiting.countDown();
-        new Semaphore(0).acquire();
-      }
+  @ApplicationScoped
+  static class Roster {
+    @Transactional
+    void up(@Observes @NodeUp ClusterNode node) throws Exception {
+      write(new Booked("half"));
     }
+  }
+
+  @ApplicationScoped
+  static class LateRoster {
+    @Transactional
+    void up(@ObservesAsync @NodeUp ClusterNode node) throws Exception {
+      write(new Booked("half"));
+    }
+  }
+
+  /** A node waits for its observers after its children have stopped. */
+  @Supervised
+  static class Departure {
+    @PreDestroy
+    void stop() {
+      release.release();
+    }
+  }
+
+  private static void write(Booked event) throws Exception {
+    rows.insert(event.row());
+    if (!event.row().equals("whole")) {
+      waiting.countDown();
+      release.acquire();
+    }
+  }
+
+  @BeforeEach
+  void prepare() {
+    rows = new JtaRows();
+    waiting = new CountDownLatch(1);
+    release = new Semaphore(0);
+  }
+
+  private static Application start(String stopTimeout, Class<?>... beans) {
+    return Application.start(
+        TestPorts.draw(),
+        Map.of("supervised.node.child-stop-timeout", stopTimeout),
+        List.of(new TransactionExtension()),
+        beans);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void only_the_complete_notification_commits(boolean durably) throws InterruptedException {
-    rows = new JtaRows();
-    waiting = new CountDownLatch(1);
-
-    try (Application application = Application.start(
-        TestPorts.draw(),
-        Map.of("supervised.node.child-stop-timeout", "200ms"),
-        List.of(new TransactionExtension()),
-        Ledger.class,
-        Projection.class)) {
+    try (Application application = start("200ms", Ledger.class, Projection.class)) {
       application.get(Projection.class).book("whole", durably);
       application.get(Projection.class).book("half", durably);
       waiting.await();
@@ -99,5 +139,27 @@ class InterruptedObserverTest {
 
     assertThat(rows.completionOf("half")).succeedsWithin(SOON);
     assertThat(rows.committed()).containsExactly("whole");
+  }
+
+  @Test
+  void a_notification_that_ends_during_the_shutdown_commits() throws InterruptedException {
+    try (Application application = start("1m", Ledger.class, Projection.class, Departure.class)) {
+      application.get(Projection.class).book("late", true);
+      waiting.await();
+    }
+
+    assertThat(rows.committed()).containsExactly("late");
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Roster.class, LateRoster.class})
+  void the_observer_of_a_node_event_commits_nothing_either(Class<?> observer)
+      throws InterruptedException {
+    try (Application _ = start("200ms", Ledger.class, observer)) {
+      waiting.await();
+    }
+
+    assertThat(rows.completionOf("half")).succeedsWithin(SOON);
+    assertThat(rows.committed()).isEmpty();
   }
 }

@@ -377,7 +377,7 @@ class UnitProgressTest {
   void a_call_is_refused_rather_than_overtake_an_asynchronous_one_of_its_caller() {
     String body = code(() -> cell(right).touch());
     Future<?> caller = THREADS.submit(() -> cell(right).run(code(() -> {
-      var unused = cells().child(left).callAsync(cell -> cell.coordinate(body));
+      var _ = cells().child(left).callAsync(cell -> cell.coordinate(body));
       cell(left).touch();
     })));
 

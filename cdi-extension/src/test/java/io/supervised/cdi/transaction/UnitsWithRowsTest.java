@@ -291,7 +291,7 @@ class UnitsWithRowsTest {
       voted.complete(true);
       resumed.join();
     };
-    var unused = node.entities(Wallet.class).child(from).callAsync(wallet -> {
+    var _ = node.entities(Wallet.class).child(from).callAsync(wallet -> {
       wallet.transfer(to, commit);
       return true;
     });

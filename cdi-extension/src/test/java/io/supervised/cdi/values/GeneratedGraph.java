@@ -223,6 +223,7 @@ final class GeneratedGraph {
     return elements;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private Object list(int depth) throws ReflectiveOperationException {
     List<Object> list = elements(depth);
     Object chosen = pick(

@@ -132,6 +132,7 @@ final class GraphComparison {
         + field.getName().replace("renamed", "f");
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean isSeen(Pair pair) {
     Object copy = copies.putIfAbsent(pair.expected(), pair.actual());
     Object original = originals.putIfAbsent(pair.actual(), pair.expected());

@@ -47,7 +47,7 @@ public class ReturnResource {
 
   @GET
   public Progress get(@PathParam("id") @Identifier String id) {
-    var unused = ownOrder(id);
+    var _ = ownOrder(id);
     return progress(id);
   }
 

@@ -35,6 +35,7 @@ final class Screen {
     print(coloured(BOLD, text));
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the example does not depend on Error Prone
   void say(String form, Object... values) {
     print("   " + String.format(Locale.ROOT, form, values));
   }
@@ -92,17 +93,9 @@ final class Screen {
     return colours ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
   }
 
-  /** From Java 22 on there is a console also without a terminal, and a method that tells them apart. */
-  @SuppressWarnings("SystemConsoleNull") // meant for the versions before 22
+  @SuppressWarnings("SystemConsoleNull") // it is null again from JDK 25
   private static boolean isTerminal() {
     Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true; // before 22, a console is a terminal
-    }
+    return console != null && console.isTerminal();
   }
 }

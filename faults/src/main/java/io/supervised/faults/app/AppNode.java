@@ -68,7 +68,7 @@ public final class AppNode {
     AppCommands commands = container.select(AppCommands.class).get();
     if (System.getProperty(GRID_RETENTION) != null) {
       Duration retention = Duration.parse(System.getProperty(GRID_RETENTION));
-      var unused = Executors.newSingleThreadScheduledExecutor()
+      var _ = Executors.newSingleThreadScheduledExecutor()
           .scheduleWithFixedDelay(() -> evictFromGrid(node, retention), 1, 1, TimeUnit.SECONDS);
     }
     BufferedReader input =

@@ -99,7 +99,7 @@ public final class BacklogMeasurement {
     submit("warm-up", jobs / 10, Duration.ZERO);
     AppCluster.await(
         "an empty queue", () -> count(JobStatus.WAITING) + count(JobStatus.RUNNING) == 0);
-    var unused = medianSubmission(Duration.ZERO); // warms up the path of a single client
+    var _ = medianSubmission(Duration.ZERO); // warms up the path of a single client
     double empty = medianSubmission(Duration.ZERO);
     print(String.format(
         Locale.ROOT, "empty queue: a submission takes %.2f ms (median); %s", empty, heaps()));

@@ -68,7 +68,7 @@ class ExportCommands implements AppCommands {
       Job<Instant> job = submit(queue(), work);
       times.add(Long.toString(System.nanoTime() - begun));
       if (work.isZero()) {
-        var unused = startOf(job);
+        var _ = startOf(job);
       }
     }
     return times.toString();

@@ -51,7 +51,7 @@ record LossWatcher(LostSegments segments, NodeSettings settings, EventLog log) i
   private void accept() {
     log.write(EventKind.LOSS_ACCEPTED);
     try {
-      var unused = segments.accept();
+      var _ = segments.accept();
     } catch (OutcomeUnknownException unconfirmed) {
       System.err.println(unconfirmed.getMessage());
     }

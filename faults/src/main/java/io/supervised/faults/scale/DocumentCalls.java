@@ -42,7 +42,7 @@ record DocumentCalls(Supervisor supervisor, int version, int inFlight) {
     numbers.takeWhile(number -> failures.isEmpty()).forEach(number -> {
       permits.acquireUninterruptibly();
       long begun = System.nanoTime();
-      var unused = call.apply(number).whenComplete((result, failure) -> {
+      var _ = call.apply(number).whenComplete((result, failure) -> {
         latencies.add(System.nanoTime() - begun);
         if (failure != null) {
           failures.add(failure);

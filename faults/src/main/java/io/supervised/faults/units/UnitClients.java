@@ -133,7 +133,7 @@ class UnitClients implements AppCommands {
               .mapToLong(id -> untilAnswered(id, journals.get(id)::balance))
               .sum());
       for (String id : Stream.concat(lists.stream(), accounts()).toList()) {
-        var unused = untilAnswered(id, () -> journals.delete(id));
+        var _ = untilAnswered(id, () -> journals.delete(id));
       }
     }
 
@@ -180,7 +180,7 @@ class UnitClients implements AppCommands {
       if (units && random.nextBoolean()) {
         payer.transfer(pair.get(1), cents);
       } else {
-        var unused = inUnit(() -> {
+        var _ = inUnit(() -> {
           payer.add(-cents);
           journals.get(pair.get(1)).add(cents);
           return cents;
@@ -230,7 +230,7 @@ class UnitClients implements AppCommands {
         if (steps.size() > 1 && id % 2 == 0) {
           seen.add(Journal.Content.of(journals, step.journal()).items());
           if (step.appends()) {
-            var unused = journal.append(id);
+            var _ = journal.append(id);
           }
         } else {
           seen.add(step.appends() ? journal.append(id) : journal.items());

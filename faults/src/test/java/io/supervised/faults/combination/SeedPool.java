@@ -44,7 +44,7 @@ final class SeedPool implements AutoCloseable {
   private Optional<Verdict> next(Iterator<Plan> remaining) {
     for (; running < size && remaining.hasNext(); running++) {
       Plan plan = remaining.next();
-      var unused = verdicts.submit(() -> runInIdleJvm(plan));
+      var _ = verdicts.submit(() -> runInIdleJvm(plan));
     }
     if (running == 0) {
       return Optional.empty();

@@ -48,7 +48,7 @@ final class SeedProcess implements AutoCloseable {
 
   Verdict run(Plan plan) {
     CompletableFuture<Boolean> overdue = new CompletableFuture<>();
-    var unused = overdue
+    var _ = overdue
         .completeOnTimeout(true, LIMIT.toSeconds(), TimeUnit.SECONDS)
         .thenRun(process::killWithDescendants);
     process.send(plan.seed() + " " + String.join(" ", plan.names()));

@@ -103,7 +103,7 @@ class Customers {
   /** Lets one new customer make a purchase in each period. Returns at once. */
   void arriveEvery(int first, Duration period) {
     AtomicInteger next = new AtomicInteger(first);
-    var unused = threads.scheduleAtFixedRate(
+    var _ = threads.scheduleAtFixedRate(
         () -> serve(() -> purchase(next.getAndAdd(Shop.NODES))),
         0,
         period.toNanos(),

@@ -42,7 +42,7 @@ class Probe {
 
   synchronized void start() {
     lastAnswer = System.nanoTime();
-    var unused = Executors.newSingleThreadScheduledExecutor()
+    var _ = Executors.newSingleThreadScheduledExecutor()
         .scheduleWithFixedDelay(this::call, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 

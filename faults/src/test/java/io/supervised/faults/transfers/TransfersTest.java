@@ -50,7 +50,7 @@ class TransfersTest {
     assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
         .isEqualTo(new TransferAudit(0, 0, 1, 1, 0));
 
-    Integer missing = accounts.get(1).credits().remove(0);
+    Integer missing = accounts.get(1).credits().removeFirst();
     assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
         .isEqualTo(new TransferAudit(0, 1, 1, 1, 0));
 

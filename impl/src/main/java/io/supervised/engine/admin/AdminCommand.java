@@ -14,16 +14,9 @@ public final class AdminCommand {
   }
 
   /** Whether the command prints to a terminal rather than to a file or a pipe. */
-  @SuppressWarnings("SystemConsoleNull") // from JDK 22, a console need not be a terminal
+  @SuppressWarnings("SystemConsoleNull") // it is null again from JDK 25
   private static boolean isTerminal() {
     Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException before) {
-      return true;
-    }
+    return console != null && console.isTerminal();
   }
 }

@@ -117,7 +117,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
   private Response change(Request request, boolean discard) {
     String child = request.required("name");
     String id = request.required("id");
-    var unused = cluster.askHolder(
+    var _ = cluster.askHolder(
         child,
         (node, segment) -> discard
             ? node.discardDelivery(segment, child, id)

@@ -46,22 +46,20 @@ public record EventRecorder(RecentEvents events) implements SupervisorListener {
 
   @Override
   public void onEvent(SupervisorEvent event) {
-    if (event instanceof NodeUp up) {
-      events.add("node up", up.node(), "");
-    } else if (event instanceof NodeDown down) {
-      events.add(NODE_DOWN, down.node(), down.departure().text());
-    } else if (event instanceof NodeLeaving leaving) {
-      events.add(LEAVING, leaving.node(), "or is drained");
-    } else if (event instanceof Resumed resumed) {
-      String length = String.format(Locale.ROOT, "for %.1f s", resumed.pause().toMillis() / MILLIS);
-      events.add(PAUSED, resumed.self(), length, resumed.pause());
-      events.add(RESUMED, resumed.self(), "");
-    } else if (event instanceof QuorumLost lost) {
-      events.add(QUORUM_LOST, lost.quorum().node(), lost.cause());
-    } else if (event instanceof QuorumRegained regained) {
-      events.add(QUORUM_REGAINED, regained.quorum().node(), "with " + names(regained.quorum()));
-    } else {
-      onChildEvent(event);
+    switch (event) {
+      case NodeUp up -> events.add("node up", up.node(), "");
+      case NodeDown down -> events.add(NODE_DOWN, down.node(), down.departure().text());
+      case NodeLeaving leaving -> events.add(LEAVING, leaving.node(), "or is drained");
+      case Resumed resumed -> {
+        String length =
+            String.format(Locale.ROOT, "for %.1f s", resumed.pause().toMillis() / MILLIS);
+        events.add(PAUSED, resumed.self(), length, resumed.pause());
+        events.add(RESUMED, resumed.self(), "");
+      }
+      case QuorumLost lost -> events.add(QUORUM_LOST, lost.quorum().node(), lost.cause());
+      case QuorumRegained regained ->
+        events.add(QUORUM_REGAINED, regained.quorum().node(), "with " + names(regained.quorum()));
+      default -> onChildEvent(event);
     }
   }
 

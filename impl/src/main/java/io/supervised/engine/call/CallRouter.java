@@ -208,12 +208,12 @@ public record CallRouter(
       throw refused;
     }
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-    var unused = call.outcome()
+    var _ = call.outcome()
         .whenComplete((outcome, never) ->
             callbacks.execute(() -> module.execute(() -> attempt.continueWith(() ->
                 CallSender.complete(result, () -> mapping.apply(resultOf(outcome, attempt)))))));
     // Not whenComplete, whose stage would wrap each failure in an exception with a stack trace.
-    var unusedAtEnd = result.handle((value, failed) -> {
+    var _ = result.handle((value, failed) -> {
       recordCompletion(timer, child, method, failed);
       if (result.isCancelled()) {
         sender.withdraw(call);
@@ -238,7 +238,7 @@ public record CallRouter(
     boolean unlimited = request.within() == null && request.plan().deadline() == null;
     PendingCall call = sender.start(request, unlimited);
     begin(request, type, method).mayHaveRun(() -> sender.hasKey(request));
-    var unused = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
+    var _ = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }
 
   private static void log(String child, Outcome outcome) {

@@ -56,7 +56,7 @@ public final class CallRules {
     }
     errors.addAll(TimerRules.definitionErrors(bean));
     errors.addAll(CreatingMethods.definitionErrors(bean));
-    var unused = DeliveryRules.of(bean, errors::add);
+    var _ = DeliveryRules.of(bean, errors::add);
     checkHandlers(bean, Receive.class, Receivers::of, errors);
     checkHandlers(bean, Undeliverable.class, Receivers::ofUndeliverable, errors);
     return List.copyOf(errors);

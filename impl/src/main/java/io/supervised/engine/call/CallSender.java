@@ -296,8 +296,7 @@ public final class CallSender {
     pending.maxUnsentNanos = unsentNanos;
     outgoing.add(pending);
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-    var unused =
-        pending.outcome().thenAcceptAsync(outcome -> complete(result, outcome), completing);
+    var _ = pending.outcome().thenAcceptAsync(outcome -> complete(result, outcome), completing);
     return result;
   }
 

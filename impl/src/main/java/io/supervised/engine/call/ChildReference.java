@@ -114,6 +114,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   /** Whether this reference uses the given provider, and so belongs to its supervisor. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean isFrom(RouterProvider provider) {
     return routers == provider;
   }
@@ -164,7 +165,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @SuppressWarnings("unchecked") // R is the called method's result
   public <R> CompletionStage<R> request(Function<? super T, CompletionStage<R>> call) {
     RecordedCall recorded = Recorder.record(type, stub -> {
-      var unused = call.apply(stub);
+      var _ = call.apply(stub);
     });
     return (CompletionStage<R>) router(recorded.method())
         .callAsync(name, type(), recorded.method(), recorded.args(), within);
@@ -173,7 +174,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @Override
   public <X extends Exception> void run(Command<? super T, X> call) throws X {
     RecordedCall recorded = Recorder.record(type, call::on);
-    Object unused = guarded(() ->
+    Object _ = guarded(() ->
         router(recorded.method()).call(name, type(), recorded.method(), recorded.args(), within));
   }
 
@@ -328,7 +329,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
       throw LedgerLog.LOG.invalidReceiver(toString());
     }
     CallRouter router = router(null);
-    var unused = receivers(router).find(message);
+    var _ = receivers(router).find(message);
     return router.routeTo(name, type());
   }
 
@@ -342,6 +343,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public boolean equals(@Nullable Object other) {
     return other instanceof ChildReference<?> reference
         && name.equals(reference.name)

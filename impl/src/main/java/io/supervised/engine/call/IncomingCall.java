@@ -261,7 +261,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     if (answer == null) {
       refused(RefusalReason.NOT_HERE, "");
     } else {
-      var unused = answer.whenComplete(this::completed);
+      var _ = answer.whenComplete(this::completed);
     }
   }
 
@@ -487,7 +487,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
       local.chains().leave(before);
     }
     if (value instanceof CompletionStage<?> stage) {
-      var unused = stage.whenComplete(this::completed);
+      var _ = stage.whenComplete(this::completed);
     } else {
       completed(value, null);
     }

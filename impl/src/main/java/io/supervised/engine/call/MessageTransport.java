@@ -34,7 +34,7 @@ record MessageTransport(
           route.child(), plan, new Object[] {message.payload()}, deadline, 0, headers);
       PendingCall call = new PendingCall(request, local, false, List.of(), null);
       outgoing.add(call);
-      var unused = call.outcome()
+      var _ = call.outcome()
           .thenAcceptAsync(
               outcome -> CallSender.complete(result, inDoubtIfRepeated(call, outcome)), callbacks);
     } catch (RuntimeException refused) {

@@ -51,7 +51,7 @@ public record StateOperations(HostedChild child, StateKeeper keeper) {
   /** Restarts the child if it has only restored its state and the cluster has a newer one by now. May block. */
   public void reloadIfOutdated() {
     if (child.plan().state().hasNewerState()) {
-      var unused = MailboxTask.submitSave(child, true, () -> {
+      var _ = MailboxTask.submitSave(child, true, () -> {
         boolean unchanged = keeper.isUnchanged();
         if (unchanged) {
           keeper.discard();

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.registry.EntryCodec;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class BatchedWrites {
     Set<String> written = new HashSet<>(small.keySet());
     try {
       map.evalMany(small, keepingTheNewer()).forEach(written::remove);
-      return written;
+      return Collections.unmodifiableSet(written);
     } catch (RuntimeException failed) { // also for the missing result of a silent failure
       ClusterLog.LOG.debugf(failed, "%d entries are not written together", small.size());
       return Set.of();

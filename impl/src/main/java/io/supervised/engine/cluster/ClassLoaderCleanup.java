@@ -2,7 +2,6 @@ package io.supervised.engine.cluster;
 
 import io.reactivex.rxjava3.schedulers.Schedulers;
 import io.supervised.engine.base.thread.Waits;
-import io.supervised.engine.cluster.log.ClusterLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +10,7 @@ import java.util.Set;
 
 /**
  * Releases the resources that outlive a stopped Infinispan and would retain an application's class loader after undeployment: RxJava's
- * threads, and up to JDK 18 the thread groups that the JVM's root group refers to.
+ * threads.
  *
  * <p>No node can start in that loader afterwards. So nothing is released unless the loader is the application's own and thus about to be
  * discarded: not the system class loader, not one that the server shares among applications, and not one of Quarkus. Quarkus keeps the
@@ -20,10 +19,10 @@ import java.util.Set;
 final class ClassLoaderCleanup {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final int LAST_VERSION_WITH_STRONG_GROUPS = 18;
 
   private ClassLoaderCleanup() {}
 
+  @SuppressWarnings("ReferenceEquality")
   static void release(Set<ClassLoader> application) {
     ClassLoader ours = ClassLoaderCleanup.class.getClassLoader();
     if (!application.contains(ours)
@@ -40,11 +39,9 @@ final class ClassLoaderCleanup {
     if (Schedulers.class.getClassLoader() == ours) {
       Schedulers.shutdown();
     }
-    if (Runtime.version().feature() <= LAST_VERSION_WITH_STRONG_GROUPS) {
-      groups.forEach(ClassLoaderCleanup::destroy);
-    }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static List<ThreadGroup> groupsOf(ClassLoader ours) {
     ThreadGroup root = Thread.currentThread().getThreadGroup();
     while (root.getParent() != null) {
@@ -65,14 +62,5 @@ final class ClassLoaderCleanup {
             Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis()));
       }
     });
-  }
-
-  @SuppressWarnings("removal")
-  private static void destroy(ThreadGroup group) {
-    try {
-      group.destroy();
-    } catch (IllegalThreadStateException goneOrBusy) {
-      ClusterLog.LOG.debugf(goneOrBusy, "thread group %s not destroyed", group.getName());
-    }
   }
 }

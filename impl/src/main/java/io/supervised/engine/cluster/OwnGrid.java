@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -70,6 +69,7 @@ final class OwnGrid implements Grid {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void connect() {
     manager.start();
     GridEventLogger.install(GlobalComponentRegistry.of(manager), options.distributed());
@@ -82,7 +82,7 @@ final class OwnGrid implements Grid {
 
   /** Each write schedules a timeout, which wakes the scheduler's thread unless another task is due earlier. */
   private void avoidTimeoutThreadWakeups() {
-    Future<?> unused = GlobalComponentRegistry.of(manager)
+    var _ = GlobalComponentRegistry.of(manager)
         .getComponent(ScheduledExecutorService.class, KnownComponentNames.TIMEOUT_SCHEDULE_EXECUTOR)
         .scheduleWithFixedDelay(
             () -> {}, 0, GridConfiguration.REMOTE_TIMEOUT_MILLIS / 2, TimeUnit.MILLISECONDS);

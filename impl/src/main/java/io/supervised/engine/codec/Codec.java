@@ -217,6 +217,7 @@ public final class Codec {
   }
 
   /** Isolates the values of a local call, and passes an estimate of their heap to {@code sizes}. */
+  @SuppressWarnings("ReferenceEquality")
   public @Nullable Object[] isolateAll(
       @Nullable Object[] values, String label, SizeEstimate sizes) {
     for (Object value : values) {

@@ -43,6 +43,7 @@ record ImmutabilityCheck(CodecContext context, int maxStringLength) {
     return isImmutable(value, MAX_DEPTH, sizes);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean isImmutable(@Nullable Object value, int depth, SizeEstimate sizes) {
     if (value instanceof String text) {
       sizes.add(text.length());

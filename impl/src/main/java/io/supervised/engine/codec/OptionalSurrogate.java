@@ -19,16 +19,16 @@ record OptionalSurrogate(char kind, @Nullable Object value) implements Serializa
 
   /** The surrogate of an object, or null if it is not an optional. */
   static @Nullable OptionalSurrogate of(Object object) {
-    if (object instanceof Optional<?> optional) {
-      return new OptionalSurrogate('O', optional.orElse(null));
-    } else if (object instanceof OptionalInt optional) {
-      return new OptionalSurrogate('I', optional.isPresent() ? optional.getAsInt() : null);
-    } else if (object instanceof OptionalLong optional) {
-      return new OptionalSurrogate('L', optional.isPresent() ? optional.getAsLong() : null);
-    } else if (object instanceof OptionalDouble optional) {
-      return new OptionalSurrogate('D', optional.isPresent() ? optional.getAsDouble() : null);
-    }
-    return null;
+    return switch (object) {
+      case Optional<?> optional -> new OptionalSurrogate('O', optional.orElse(null));
+      case OptionalInt optional ->
+        new OptionalSurrogate('I', optional.isPresent() ? optional.getAsInt() : null);
+      case OptionalLong optional ->
+        new OptionalSurrogate('L', optional.isPresent() ? optional.getAsLong() : null);
+      case OptionalDouble optional ->
+        new OptionalSurrogate('D', optional.isPresent() ? optional.getAsDouble() : null);
+      default -> null;
+    };
   }
 
   Object original() throws InvalidObjectException {

@@ -84,7 +84,7 @@ public final class RecordCheck {
   /** Throws if the constructor changes or rejects the components of a record that was just created for a restore. */
   public void constructAgain(Object record) throws ReflectiveOperationException {
     if (needed) {
-      var unused = construct(
+      var _ = construct(
           fields.stream().map(field -> ObjectPath.valueOf(field, record)).toArray(), at -> true);
     }
   }
@@ -92,7 +92,7 @@ public final class RecordCheck {
   /** Whether the constructor accepts these components of an existing record unchanged. The same restriction applies to them. */
   public boolean restores(@Nullable Object[] components) {
     try {
-      var unused = construct(components, at -> true);
+      var _ = construct(components, at -> true);
       return true;
     } catch (ReflectiveOperationException changedOrRejected) {
       return false;

@@ -86,6 +86,7 @@ final class SerialCheck {
   }
 
   /** Reports the first fault in the values of the stream to {@code firstFailure}, and throws. */
+  @SuppressWarnings("ReferenceEquality")
   void verify(@Nullable Object[] values) throws IOException {
     if (hasReplaced || written > SAFE_DEPTH) {
       for (Object early : preamble) {
@@ -96,7 +97,7 @@ final class SerialCheck {
       }
     }
     if (deepest > SAFE_DEPTH) {
-      var unused = copy(values);
+      var _ = copy(values);
     }
     if (withPlainSuperclass.isEmpty()) {
       return;
@@ -153,6 +154,7 @@ final class SerialCheck {
   }
 
   /** Follows references in the order of the stream. */
+  @SuppressWarnings("ReferenceEquality")
   private void visit(@Nullable Object object, int depth) throws IOException {
     if (object == null
         || TaggedWriter.hasShortForm(object)

@@ -54,6 +54,7 @@ final class SerializationFailure {
     return new NotSerializableException(typeName);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   NotSerializableException reportAdapter(Object value, Throwable thrown) {
     if (first == null) {
       adapterFailure = thrown;
@@ -72,6 +73,7 @@ final class SerializationFailure {
   }
 
   /** The application exception that aborted the serialization of these values, if any. */
+  @SuppressWarnings("ReferenceEquality")
   @Nullable
   IOException abortCause(@Nullable Object[] values) {
     IOException exception = lastException;

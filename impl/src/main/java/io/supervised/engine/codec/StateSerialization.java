@@ -98,6 +98,7 @@ public record StateSerialization(Codec codec) {
       private @Nullable Object componentNames;
 
       @Override
+      @SuppressWarnings("ReferenceEquality")
       public @Nullable Reference of(Object object) {
         Reference reference = references().of(object);
         if (object instanceof RecordShape shape) {

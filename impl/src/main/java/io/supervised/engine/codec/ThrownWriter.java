@@ -209,6 +209,7 @@ record ThrownWriter(
           List.of(thrown.getSuppressed()));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static @Nullable Throwable causeOf(Throwable thrown) {
       Throwable cause = thrown.getCause();
       return cause == thrown ? null : cause;
@@ -247,6 +248,7 @@ record ThrownWriter(
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     protected @Nullable Object replaceObject(Object object) throws IOException {
       if (object == parts.cause()) {
         return new CauseSurrogate();
@@ -261,6 +263,7 @@ record ThrownWriter(
       return super.replaceObject(object);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(List<?> list, List<Throwable> suppressed) {
       return !list.isEmpty()
           && list.size() == suppressed.size()

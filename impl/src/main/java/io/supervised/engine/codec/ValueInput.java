@@ -57,7 +57,7 @@ class ValueInput extends ObjectInputStream {
     }
     for (int left = preamble.objects(); left > 0; left--) {
       try {
-        var unused = readObject();
+        var _ = readObject();
       } catch (ClassNotFoundException reportedWithEachReference) {
         // The stream has skipped the object, and continues.
       }

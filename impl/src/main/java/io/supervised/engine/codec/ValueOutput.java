@@ -123,7 +123,7 @@ class ValueOutput extends ObjectOutputStream {
   void readBack(int values) throws IOException {
     if (!firstFailure.isFound() && !bytes.hasOverflowed() && check.hasForeignClass()) {
       flush();
-      var unused = check.read(Arrays.copyOfRange(bytes.toByteArray(), start, bytes.size()), values);
+      var _ = check.read(Arrays.copyOfRange(bytes.toByteArray(), start, bytes.size()), values);
     }
   }
 
@@ -135,6 +135,7 @@ class ValueOutput extends ObjectOutputStream {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   protected @Nullable Object replaceObject(Object written) throws IOException {
     Object object = announced == null ? written : announced;
     announced = null;

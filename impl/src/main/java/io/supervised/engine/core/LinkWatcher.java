@@ -14,6 +14,7 @@ import io.supervised.engine.core.state.LinkReports;
 import io.supervised.engine.core.state.LinkReports.Report;
 import io.supervised.engine.core.state.PeerObservations.Candidate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +51,7 @@ public final class LinkWatcher {
           .filter(other -> others.contains(other.id()))
           .forEach(other -> links.add(List.of(one, other)));
     }
-    return links;
+    return Collections.unmodifiableList(links);
   }
 
   /** A recently lost lease is a sign of overload, which silences links at random. */

@@ -11,6 +11,7 @@ import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.state.Ballot;
 import io.supervised.engine.core.state.PeerObservations.Candidate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,7 +118,7 @@ final class NextEpoch {
         members.add(candidate.member());
       }
     }
-    return newcomers;
+    return Collections.unmodifiableList(newcomers);
   }
 
   /** Whether these members can currently admit the candidate. */

@@ -89,48 +89,38 @@ public final class Protocol {
   }
 
   private static Step handle(State state, Event event) {
-    if (event instanceof Input.Received received) {
-      State updated = state.with(state.peers().withLastSeen(received.from(), state.mono()));
-      return receive(updated, received.from(), received.message());
-    } else if (event instanceof Input.Tick) {
-      return tick(state).then(DatabaseArbitration::tick);
-    } else if (event instanceof Input.TableRead read) {
-      return DatabaseArbitration.onTableRead(state, read);
-    } else if (event instanceof Input.Connected connected) {
-      return MembershipWatcher.onConnected(state, connected.address(), connected.node());
-    } else if (event instanceof Input.Refused refused) {
-      return MembershipWatcher.onRefused(state, refused.address(), refused.begun());
-    } else if (event instanceof Input.Foreign foreign) {
-      return MembershipWatcher.onForeign(state, foreign.address(), foreign.begun());
-    } else if (event instanceof Input.HostsFound found) {
-      return AddressExchange.onHostsFound(state, found.addresses());
-    } else if (event instanceof Input.GridChanged changed) {
-      return RegistryCatchUp.onGridChanged(state, changed.placement(), changed.grid());
-    } else if (event instanceof Input.CopyVerified verified) {
-      return RegistryCatchUp.onCopyVerified(state, verified.epoch());
-    } else if (event instanceof Input.GridReached reached) {
-      return Step.of(state.with(state.links().inGrid(reached.nodes())));
-    } else if (event instanceof Input.SegmentOpened opened) {
-      return SegmentHolder.onOpened(state, opened.segment(), opened.token());
-    } else if (event instanceof Input.SegmentClosed closed) {
-      return SegmentHolder.onClosed(state, closed.segment(), closed.token(), closed.openMillis())
-          .then(EpochInstaller::beginNewIncarnation);
-    } else if (event instanceof Input.SegmentIdle idle) {
-      return SegmentHolder.onIdle(state, idle.request());
-    } else if (event instanceof Input.RetryDue due) {
-      return SegmentHolder.retry(state, due.segment(), due.token());
-    } else if (event instanceof Input.Drain drain) {
-      return Drainer.drain(state, drain.wanted());
-    } else if (event instanceof Input.Rebalance) {
-      return Drainer.rebalance(state);
-    } else if (event instanceof Input.AcceptLoss) {
-      return RegistryCatchUp.onLossAccepted(state);
-    } else if (event instanceof Input.Leave) {
-      return SegmentHolder.leave(state);
-    } else if (event instanceof Input.End) {
-      return Leaver.farewell(state);
-    }
-    throw new IllegalArgumentException("unknown event " + event);
+    return switch (event) {
+      case Input.Received received -> {
+        State updated = state.with(state.peers().withLastSeen(received.from(), state.mono()));
+        yield receive(updated, received.from(), received.message());
+      }
+      case Input.Tick _ -> tick(state).then(DatabaseArbitration::tick);
+      case Input.TableRead read -> DatabaseArbitration.onTableRead(state, read);
+      case Input.Connected connected ->
+        MembershipWatcher.onConnected(state, connected.address(), connected.node());
+      case Input.Refused refused ->
+        MembershipWatcher.onRefused(state, refused.address(), refused.begun());
+      case Input.Foreign foreign ->
+        MembershipWatcher.onForeign(state, foreign.address(), foreign.begun());
+      case Input.HostsFound found -> AddressExchange.onHostsFound(state, found.addresses());
+      case Input.GridChanged changed ->
+        RegistryCatchUp.onGridChanged(state, changed.placement(), changed.grid());
+      case Input.CopyVerified verified -> RegistryCatchUp.onCopyVerified(state, verified.epoch());
+      case Input.GridReached reached -> Step.of(state.with(state.links().inGrid(reached.nodes())));
+      case Input.SegmentOpened opened ->
+        SegmentHolder.onOpened(state, opened.segment(), opened.token());
+      case Input.SegmentClosed closed ->
+        SegmentHolder.onClosed(state, closed.segment(), closed.token(), closed.openMillis())
+            .then(EpochInstaller::beginNewIncarnation);
+      case Input.SegmentIdle idle -> SegmentHolder.onIdle(state, idle.request());
+      case Input.RetryDue due -> SegmentHolder.retry(state, due.segment(), due.token());
+      case Input.Drain drain -> Drainer.drain(state, drain.wanted());
+      case Input.Rebalance _ -> Drainer.rebalance(state);
+      case Input.AcceptLoss _ -> RegistryCatchUp.onLossAccepted(state);
+      case Input.Leave _ -> SegmentHolder.leave(state);
+      case Input.End _ -> Leaver.farewell(state);
+      default -> throw new IllegalArgumentException("unknown event " + event);
+    };
   }
 
   private static Step tick(State state) {
@@ -154,65 +144,42 @@ public final class Protocol {
     if (state.status() == MemberStatus.RESIGNING) {
       return Step.of(state);
     }
-    if (message instanceof Message.Renew renew) {
-      return LeaseKeeper.onRenew(state, from, renew);
-    } else if (message instanceof Message.Renewed renewed) {
-      return LeaseKeeper.onRenewed(state, from, renewed, false);
-    } else if (message instanceof Message.RenewedWithClaim claimed) {
-      return LeaseKeeper.onRenewed(state, from, claimed.renewed(), true);
-    } else if (message instanceof Message.Links links) {
-      return LinkWatcher.onLinks(state, from, links);
-    } else if (message instanceof Message.Exclude command) {
-      return LinkWatcher.onExclude(state, from, command);
-    } else if (message instanceof Message.Seek seek) {
-      return ClusterBootstrap.onSeek(state, seek)
-          .then(now -> AddressExchange.sendNeighbours(now, from));
-    } else if (message instanceof Message.Neighbours neighbours) {
-      return AddressExchange.onNeighbours(state, neighbours);
-    } else if (message instanceof Message.Refuse refuse) {
-      return ClusterBootstrap.onRefuse(state, refuse);
-    } else if (message instanceof Message.Elsewhere) {
-      return ClusterBootstrap.onElsewhere(state);
-    } else if (message instanceof Message.Prepare prepare) {
-      return Voter.onPrepare(state, from, prepare);
-    } else if (message instanceof Message.Promise promise) {
-      return Proposer.onPromise(state, from, promise);
-    } else if (message instanceof Message.Accept accept) {
-      return Voter.onAccept(state, from, accept);
-    } else if (message instanceof Message.Accepted accepted) {
-      return Proposer.onAccepted(state, from, accepted);
-    } else if (message instanceof Message.Reject reject) {
-      return Proposer.onReject(state, reject);
-    } else if (message instanceof Message.Commit commit) {
-      return EpochInstaller.onDecided(state, commit.epoch());
-    } else if (message instanceof Message.Farewell) {
-      return MembershipWatcher.onProvedDead(state, from);
-    }
-    return receiveInEpoch(state, from, message);
+    return switch (message) {
+      case Message.Renew renew -> LeaseKeeper.onRenew(state, from, renew);
+      case Message.Renewed renewed -> LeaseKeeper.onRenewed(state, from, renewed, false);
+      case Message.RenewedWithClaim claimed ->
+        LeaseKeeper.onRenewed(state, from, claimed.renewed(), true);
+      case Message.Links links -> LinkWatcher.onLinks(state, from, links);
+      case Message.Exclude command -> LinkWatcher.onExclude(state, from, command);
+      case Message.Seek seek ->
+        ClusterBootstrap.onSeek(state, seek).then(now -> AddressExchange.sendNeighbours(now, from));
+      case Message.Neighbours neighbours -> AddressExchange.onNeighbours(state, neighbours);
+      case Message.Refuse refuse -> ClusterBootstrap.onRefuse(state, refuse);
+      case Message.Elsewhere _ -> ClusterBootstrap.onElsewhere(state);
+      case Message.Prepare prepare -> Voter.onPrepare(state, from, prepare);
+      case Message.Promise promise -> Proposer.onPromise(state, from, promise);
+      case Message.Accept accept -> Voter.onAccept(state, from, accept);
+      case Message.Accepted accepted -> Proposer.onAccepted(state, from, accepted);
+      case Message.Reject reject -> Proposer.onReject(state, reject);
+      case Message.Commit commit -> EpochInstaller.onDecided(state, commit.epoch());
+      case Message.Farewell _ -> MembershipWatcher.onProvedDead(state, from);
+      default -> receiveInEpoch(state, from, message);
+    };
   }
 
   private static Step receiveInEpoch(State state, NodeId from, Message message) {
-    if (message instanceof Message.Report report) {
-      return Leader.onReport(state, from, report);
-    } else if (message instanceof Message.Move move) {
-      return SegmentHolder.onMove(state, from, move);
-    } else if (message instanceof Message.Yield command) {
-      return SegmentHolder.onYield(state, from, command);
-    } else if (message instanceof Message.Release release) {
-      return Leader.onRelease(state, from, release);
-    } else if (message instanceof Message.Grant grant) {
-      return SegmentHolder.onGrant(state, from, grant);
-    } else if (message instanceof Message.Held held) {
-      return Leader.onHeld(state, from, held);
-    } else if (message instanceof Message.Table table) {
-      return SegmentHolder.onTable(state, from, table);
-    } else if (message instanceof Message.Leaving leaving) {
-      return Leaver.onLeaving(state, from, leaving);
-    } else if (message instanceof Message.Drain drain) {
-      return Drainer.onDrain(state, from, drain);
-    } else if (message instanceof Message.Rebalance) {
-      return Drainer.settle(state, from);
-    }
-    throw new IllegalArgumentException("unknown message " + message);
+    return switch (message) {
+      case Message.Report report -> Leader.onReport(state, from, report);
+      case Message.Move move -> SegmentHolder.onMove(state, from, move);
+      case Message.Yield command -> SegmentHolder.onYield(state, from, command);
+      case Message.Release release -> Leader.onRelease(state, from, release);
+      case Message.Grant grant -> SegmentHolder.onGrant(state, from, grant);
+      case Message.Held held -> Leader.onHeld(state, from, held);
+      case Message.Table table -> SegmentHolder.onTable(state, from, table);
+      case Message.Leaving leaving -> Leaver.onLeaving(state, from, leaving);
+      case Message.Drain drain -> Drainer.onDrain(state, from, drain);
+      case Message.Rebalance _ -> Drainer.settle(state, from);
+      default -> throw new IllegalArgumentException("unknown message " + message);
+    };
   }
 }

@@ -8,6 +8,7 @@ import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.member.Placement;
 import io.supervised.engine.core.state.SegmentRoutes;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -115,7 +116,7 @@ final class RegistryCatchUp {
     running
         .entrySet()
         .removeIf(node -> MembershipWatcher.isGone(state, node.getKey(), node.getValue()));
-    return running;
+    return Collections.unmodifiableMap(running);
   }
 
   /** The ghosts, and the dead members that the next epoch can add to them. */

@@ -37,29 +37,25 @@ record EffectPerformer(
 
   @Override
   public void accept(Effect effect) {
-    if (effect instanceof Send send) {
-      send(send);
-    } else if (effect instanceof LeaseValid valid) {
-      long since = System.nanoTime();
-      gate.validUntil(valid.until());
-      events.postChildEvent(new Leased(since, valid.until().mono()));
-    } else if (effect instanceof OpenSegment open) {
-      segments.open(open.segment(), open.token());
-    } else if (effect instanceof CloseSegment close) {
-      segments.close(close.segment());
-    } else if (effect instanceof AwaitIdle request) {
-      segments.awaitIdle(request);
-    } else if (effect instanceof RetryAfter retry) {
-      RetryDue due = new RetryDue(retry.segment(), retry.token());
-      timer.after(retry.millis(), () -> loop.post(due));
-    } else if (effect instanceof DuplicateResolved duplicate) {
-      report(duplicate);
-    } else if (effect instanceof Effect.Heartbeat heartbeat) {
-      connections.registration().ifPresent(own -> own.send(heartbeat));
-    } else if (effect instanceof Reach reach) {
-      connections.network().addAddresses(reach.addresses());
-    } else {
-      membership.perform(effect);
+    switch (effect) {
+      case Send send -> send(send);
+      case LeaseValid valid -> {
+        long since = System.nanoTime();
+        gate.validUntil(valid.until());
+        events.postChildEvent(new Leased(since, valid.until().mono()));
+      }
+      case OpenSegment open -> segments.open(open.segment(), open.token());
+      case CloseSegment close -> segments.close(close.segment());
+      case AwaitIdle request -> segments.awaitIdle(request);
+      case RetryAfter retry -> {
+        RetryDue due = new RetryDue(retry.segment(), retry.token());
+        timer.after(retry.millis(), () -> loop.post(due));
+      }
+      case DuplicateResolved duplicate -> report(duplicate);
+      case Effect.Heartbeat heartbeat ->
+        connections.registration().ifPresent(own -> own.send(heartbeat));
+      case Reach reach -> connections.network().addAddresses(reach.addresses());
+      default -> membership.perform(effect);
     }
   }
 

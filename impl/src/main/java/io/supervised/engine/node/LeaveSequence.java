@@ -114,7 +114,7 @@ record LeaveSequence(
   void awaitObservers() {
     Duration timeout = configuration.childStopTimeout();
     CompletableFuture<Void> idle = host.deliveries().observerTurns().close();
-    var unused = idle.whenComplete((none, failure) -> loop.wake());
+    var _ = idle.whenComplete((none, failure) -> loop.wake());
     if (!loop.awaitUninterruptibly(state -> idle.isDone(), timeout)) {
       EngineLog.LOG.observersNotEnded(nodeName, timeout);
     }
@@ -128,7 +128,7 @@ record LeaveSequence(
         state -> state.members().size() < 2 || !state.hasQuorum() || !calls.hasUndelivered(),
         ONE_WAY_HANDOFF_TIMEOUT);
     CompletableFuture<Void> acknowledged = calls.leave();
-    var unused = acknowledged.whenComplete((none, failure) -> loop.wake());
+    var _ = acknowledged.whenComplete((none, failure) -> loop.wake());
     Duration timeout = loop.state().hasQuorum() ? CALLER_TIMEOUT : CUT_OFF_TIMEOUT;
     if (!loop.awaitUninterruptibly(state -> acknowledged.isDone(), timeout)) {
       EngineLog.LOG.debugf("node '%s' leaves before all others have noted it", nodeName);

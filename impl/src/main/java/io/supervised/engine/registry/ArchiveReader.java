@@ -218,7 +218,7 @@ public final class ArchiveReader {
   void purge(Collection<String> keys, TombstoneHorizon horizon) {
     read(keys).forEach((key, row) -> {
       if (EntryCodec.read(key, row).filter(horizon::isAfterWriteOf).isPresent()) {
-        var unused = archive.remove(key, row);
+        var _ = archive.remove(key, row);
       }
     });
   }

@@ -244,35 +244,42 @@ public final class EntryCodec {
   }
 
   private static void write(DesiredState desired, WireOutput out) {
-    if (desired instanceof DesiredState.Started started) {
-      out.writeByte(STARTED);
-      out.writeUuid(started.operation());
-      started.spec().write(out);
-    } else if (desired instanceof DesiredState.Ended ended) {
-      out.writeByte(ENDED);
-      out.writeUuid(ended.operation());
-    } else if (desired instanceof DesiredState.Passivated passivated) {
-      // Release d8b219a reads this much, and ignores the trailing operation and specification.
-      out.writeByte(ENDED);
-      out.writeUuid(OperationIds.passivationOf(passivated.startId()));
-    } else if (desired instanceof DesiredState.Placed placed) {
-      out.writeByte(PLACED);
-      out.writeInt(placed.segment());
-    } else if (desired instanceof DesiredState.Moved moved) {
-      out.writeByte(MOVED);
-      out.writeUuid(moved.startId());
-      moved.spec().write(out);
-      out.writeInt(moved.segment());
-    } else if (desired instanceof DesiredState.Groups groups) {
-      out.writeByte(GROUPS);
-      out.writeAll(groups.constraints(), out::writeUTF);
-    } else if (desired instanceof DesiredState.SavedState kept) {
-      out.writeByte(SAVED_STATE);
-      out.writeUuid(kept.startId());
-      out.writeInt(kept.state().version());
-      out.writeBytes(kept.state().bytes());
-    } else {
-      out.writeByte(DECLARED);
+    switch (desired) {
+      case DesiredState.Started started -> {
+        out.writeByte(STARTED);
+        out.writeUuid(started.operation());
+        started.spec().write(out);
+      }
+      case DesiredState.Ended ended -> {
+        out.writeByte(ENDED);
+        out.writeUuid(ended.operation());
+      }
+      case DesiredState.Passivated passivated -> {
+        // Release d8b219a reads this much, and ignores the trailing operation and specification.
+        out.writeByte(ENDED);
+        out.writeUuid(OperationIds.passivationOf(passivated.startId()));
+      }
+      case DesiredState.Placed placed -> {
+        out.writeByte(PLACED);
+        out.writeInt(placed.segment());
+      }
+      case DesiredState.Moved moved -> {
+        out.writeByte(MOVED);
+        out.writeUuid(moved.startId());
+        moved.spec().write(out);
+        out.writeInt(moved.segment());
+      }
+      case DesiredState.Groups groups -> {
+        out.writeByte(GROUPS);
+        out.writeAll(groups.constraints(), out::writeUTF);
+      }
+      case DesiredState.SavedState kept -> {
+        out.writeByte(SAVED_STATE);
+        out.writeUuid(kept.startId());
+        out.writeInt(kept.state().version());
+        out.writeBytes(kept.state().bytes());
+      }
+      default -> out.writeByte(DECLARED);
     }
   }
 

@@ -207,7 +207,7 @@ final class GridWriter implements AutoCloseable {
       return false;
     }
     lastBatch = written;
-    var unused = written.await(BATCH_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = written.await(BATCH_MILLIS, TimeUnit.MILLISECONDS);
     return true;
   }
 
@@ -258,7 +258,7 @@ final class GridWriter implements AutoCloseable {
     } catch (RuntimeException | Error problem) { // even out of memory: write the others
       attempt = CompletableFuture.failedStage(problem);
     }
-    var unused = attempt.thenAccept(Runnable::run).whenComplete((done, problem) -> {
+    var _ = attempt.thenAccept(Runnable::run).whenComplete((done, problem) -> {
       finished(List.of(child));
       permits.release();
       if (problem != null) {

@@ -41,8 +41,7 @@ public final class SharedSignal {
       Version next = new Version(Version.NONE.grant(), sequence(present) + 1);
       DesiredState content = new DesiredState.SavedState(
           DesiredState.NO_OPERATION, new Snapshot(1, text.getBytes(UTF_8)).withOldestLineage());
-      var unused =
-          map.replace(key, present, EntryCodec.of(new ChildEntry(content, next, next, null)));
+      var _ = map.replace(key, present, EntryCodec.of(new ChildEntry(content, next, next, null)));
     }
   }
 

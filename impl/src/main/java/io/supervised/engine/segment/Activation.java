@@ -508,7 +508,7 @@ public final class Activation {
   /** No instance can report the units of a child whose bean this node lacks. */
   void reportUnitsOfMissingBean() {
     if (!searched && context.node().bean(record.spec()).isEmpty()) {
-      var unused = findUnits(); // a termination searches again
+      var _ = findUnits(); // a termination searches again
     }
   }
 

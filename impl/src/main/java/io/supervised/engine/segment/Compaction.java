@@ -104,7 +104,7 @@ final class Compaction {
   private void writeHorizonIfReady() {
     TombstoneHorizon horizon = next;
     if (horizon != null && awaited.isEmpty()) {
-      var unused = context
+      var _ = context
           .states()
           .write(context.storage().horizonName(), horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));

@@ -128,7 +128,7 @@ final class ReplicatedDecision {
     UUID start = startId();
     entry = decide(ended, null, historyAfterTermination());
     context.storage().putWithMark(name, entry, DeletionMark.of(start, grant.nextWrite()));
-    var unused = whenReplicated(); // so that the tombstone is repeated until all members have it
+    var _ = whenReplicated(); // so that the tombstone is repeated until all members have it
   }
 
   /** The child keeps its identity and state, without an instance. */
@@ -153,7 +153,7 @@ final class ReplicatedDecision {
    */
   void deleteStateWhenReplicated() {
     Runnable deletion = prepareDeletion();
-    var unused = whenReplicated().thenAccept(known -> {
+    var _ = whenReplicated().thenAccept(known -> {
       if (known) {
         deletion.run();
       }

@@ -95,7 +95,7 @@ public final class SegmentSupervisor {
   /** Replicates the tombstone of a child, unless that is done or in flight. */
   public void confirmEnd(String child) {
     if (mayDecide() && isEndUnconfirmed(child)) {
-      var unused = replyWhenReplicated(child, Reply.ABSENT);
+      var _ = replyWhenReplicated(child, Reply.ABSENT);
     }
   }
 
@@ -481,7 +481,7 @@ public final class SegmentSupervisor {
         && entry != null
         && (entry.shouldRun() || entry.isPassivated())
         && entry.desired().startId().equals(startId)) {
-      var unused = decide(name, child -> child.terminate(OperationIds.UNKNOWN_TERMINATION, false));
+      var _ = decide(name, child -> child.terminate(OperationIds.UNKNOWN_TERMINATION, false));
     }
   }
 

@@ -179,7 +179,7 @@ class AdminTest {
     ClusterSupervisor b = nodes.start(options, "b", oracle);
     await().atMost(SOON).until(() -> TestNodes.areSettled(List.of(a, b), List.of("oracle")));
     for (int call = 0; call < 3; call++) {
-      var unused = a.child(Oracle.class, "oracle").callAsync(Oracle::ponder);
+      var _ = a.child(Oracle.class, "oracle").callAsync(Oracle::ponder);
     }
     for (ClusterSupervisor node : List.of(a, b)) {
       await()

@@ -206,7 +206,7 @@ public final class Chromium implements AutoCloseable, WebSocket.Listener {
       case "reply" -> replies.remove(message.get("/id")).complete(message);
       case "Runtime.exceptionThrown" -> errors.add(message.toString());
       case "Page.javascriptDialogOpening" -> {
-        var unused = send("Page.handleJavaScriptDialog", Map.of("accept", true));
+        var _ = send("Page.handleJavaScriptDialog", Map.of("accept", true));
       }
       default -> {}
     }

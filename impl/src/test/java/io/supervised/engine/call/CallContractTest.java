@@ -91,6 +91,7 @@ class CallContractTest {
     private final List<String> received = new ArrayList<>();
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public boolean isSame(Object[] other) {
       return other == THING;
     }
@@ -134,6 +135,7 @@ class CallContractTest {
   /** Annotated as a whole. */
   @ByReference
   static class Shared {
+    @SuppressWarnings("ReferenceEquality")
     boolean isSame(Object[] other) {
       return other == Desk.THING;
     }
@@ -157,6 +159,7 @@ class CallContractTest {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static List<Child.Call<CallRoute, @Nullable Object, RuntimeException>> sharing() {
     return List.of(
         route -> route.ask(Desk.class, "desk", desk -> desk.isSame(Desk.THING)),

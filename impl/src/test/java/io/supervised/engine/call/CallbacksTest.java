@@ -203,7 +203,7 @@ class CallbacksTest {
   private static void assertStartFails(
       Supervisor node, ChildSpec<?> spec, Class<? extends Exception> reason, String id) {
     CompletionStage<Throwable> failure = new CompletableFuture<>();
-    var unused = node.startChildAsync(spec)
+    var _ = node.startChildAsync(spec)
         .whenComplete((child, why) -> failure.toCompletableFuture().complete(why));
     assertThat(failure)
         .succeedsWithin(SOON)

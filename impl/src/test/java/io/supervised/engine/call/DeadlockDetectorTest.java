@@ -142,7 +142,7 @@ class DeadlockDetectorTest {
     private final Node node;
     private final CountDownLatch ring;
 
-    Talker(Node node, CountDownLatch ring) {
+    private Talker(Node node, CountDownLatch ring) {
       this.node = node;
       this.ring = ring;
     }
@@ -285,7 +285,7 @@ class DeadlockDetectorTest {
               References.NONE),
           this,
           (millis, what) -> {
-            var unused = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
+            var _ = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
           },
           threads,
           threads,

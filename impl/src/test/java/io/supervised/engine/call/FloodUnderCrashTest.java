@@ -76,7 +76,7 @@ class FloodUnderCrashTest {
   }
 
   private void call(Child<RecordingBean> child, int number) {
-    var unused = child
+    var _ = child
         .callAsync(bean -> bean.write(CALLER, number))
         .handle((value, failure) ->
             failure == null ? answered.add(number) : failures.put(number, failure));

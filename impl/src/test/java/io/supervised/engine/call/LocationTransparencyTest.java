@@ -116,6 +116,7 @@ class LocationTransparencyTest {
       return "taken";
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean areSame(List<String> one, List<String> other) {
       one.add("x");
       return one == other && other.size() == 1;

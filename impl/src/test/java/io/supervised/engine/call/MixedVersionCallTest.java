@@ -74,7 +74,7 @@ class MixedVersionCallTest {
       System::nanoTime);
 
   private void later(long millis, Runnable what) {
-    var unused = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Adds a context to every call. */

@@ -201,7 +201,7 @@ class OutboxTest {
   private CallStreams connect() {
     PeerSessions sessions =
         new PeerSessions(cluster, to -> new SendQueue(transport, Runnable::run, to), () -> 0);
-    var unused = sessions.onFrame(
+    var _ = sessions.onFrame(
         HOST.incarnation(), new Envelope(HOST, SELF, 1, 0, new CallFrame.Beacon(false)));
     return new CallStreams(
         local, sessions, new IncomingCalls(local), new CallPlans(List.of(), Duration.ofSeconds(1)));

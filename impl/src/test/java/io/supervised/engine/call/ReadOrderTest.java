@@ -58,7 +58,7 @@ class ReadOrderTest {
   @ValueSource(booleans = {false, true})
   void a_read_passes_the_writes_of_blocked_callers(boolean remote) {
     occupy();
-    var unused = queue(remote, Tally::add);
+    var _ = queue(remote, Tally::add);
     Future<Integer> last = queue(!remote, Tally::add);
     Future<Integer> read = queue(remote, Tally::count);
     gate.release();
@@ -70,7 +70,7 @@ class ReadOrderTest {
   @ValueSource(booleans = {false, true})
   void no_read_passes_an_asynchronous_write(boolean remote) {
     occupy();
-    var unused = tally(remote).callAsync(Tally::add);
+    var _ = tally(remote).callAsync(Tally::add);
     awaitWaiting(1);
     Future<Integer> ofOtherNode = queue(!remote, Tally::count);
     Future<Integer> ofSameNode = queue(remote, Tally::count);

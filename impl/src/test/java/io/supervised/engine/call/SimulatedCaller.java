@@ -66,7 +66,7 @@ final class SimulatedCaller {
 
   /** Makes an asynchronous call, whose argument is its number. */
   void call(String child, Duration deadline) {
-    var unused = calls
+    var _ = calls
         .router()
         .callAsync(child, Diary.class, WRITE, new Object[] {made++}, deadline)
         .handle((value, failure) -> failure == null ? ++answered : failures.add(failure));

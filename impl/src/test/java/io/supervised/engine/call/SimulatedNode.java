@@ -146,7 +146,7 @@ final class SimulatedNode implements PlainLocations, FrameChannel {
 
   /** Leaves, and runs the callback when all other nodes have acknowledged it. */
   void leave(Runnable then) {
-    var unused = calls.leave().thenRun(then);
+    var _ = calls.leave().thenRun(then);
   }
 
   void onNodeRemoved(SimulatedNode gone) {

@@ -30,7 +30,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +74,7 @@ class SlowPeerTest {
       System::nanoTime);
 
   private void later(long millis, Runnable what) {
-    var unused = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
   }
 
   private final class Channel implements FrameChannel {
@@ -118,7 +117,7 @@ class SlowPeerTest {
           FrameCodec.encode(new Envelope(each, SELF, 1, System.nanoTime(), new Beacon(false)));
       calls.receive(each.incarnation(), beacon, 0, beacon.length);
     }
-    Future<?> unused = timer.scheduleWithFixedDelay(calls::sweep, 20, 20, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(calls::sweep, 20, 20, TimeUnit.MILLISECONDS);
   }
 
   @AfterEach
@@ -140,7 +139,7 @@ class SlowPeerTest {
   private CompletableFuture<?> begin(String child, int size, long millis) {
     CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
     threads.execute(() -> {
-      var unused = calls
+      var _ = calls
           .router()
           .callAsync(
               child,
@@ -194,7 +193,7 @@ class SlowPeerTest {
   @Test
   void queued_calls_arrive_in_order_when_the_peer_resumes() {
     for (int size = 0; size < 50; size++) {
-      var unused = begin("hung", size, 60_000);
+      var _ = begin("hung", size, 60_000);
     }
     hang.countDown();
     await().atMost(SOON).until(() -> arrived.size() >= 50);
@@ -208,7 +207,7 @@ class SlowPeerTest {
   @Test
   void a_call_is_not_sent_if_the_send_queue_is_full() {
     for (int number = 0; number < 4; number++) {
-      var unused = begin("hung", 4_000_000, 60_000);
+      var _ = begin("hung", 4_000_000, 60_000);
     }
     await()
         .atMost(SOON)

@@ -72,7 +72,7 @@ class MergeRepairTest {
       CacheMap map = TestGrid.map(cache);
       map.replica().attach();
       MergeRepair repair = new MergeRepair(cache, map, task -> {
-        var unused = released.thenRun(() -> new Thread(task).start());
+        var _ = released.thenRun(() -> new Thread(task).start());
       });
       cache.addListener(repair);
       caches.add(cache);

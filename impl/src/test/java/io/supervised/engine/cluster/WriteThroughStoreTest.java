@@ -95,7 +95,7 @@ class WriteThroughStoreTest {
     Store store =
         DatabaseStore.in(database::source, "grid-test", TestGrid.SEGMENTS, Clock.systemUTC());
     stores.add(store);
-    var unused = store.open("node-" + grids.size());
+    var _ = store.open("node-" + grids.size());
     store.start(action -> {}, key -> null);
     TestGrid grid = new TestGrid(
         endpoints.get(grids.size()),

@@ -31,7 +31,8 @@ final class LinkPlans {
     List<Integer> order = new ArrayList<>(IntStream.range(0, hosts).boxed().toList());
     Collections.shuffle(order, new Random(random.nextLong()));
     if (unlisted && listed == 1) {
-      order.remove((Integer) 0); // without its only voter, no cluster can resolve anything
+      order.remove(
+          /* element */ (Integer) 0); // without its only voter, no cluster can resolve anything
     }
     List<Fault> faults = random.nextInt(5) == 0 ? pauses(order, random) : cuts(order, random);
     return new Plan(

@@ -140,7 +140,7 @@ final class ListOperator {
       return;
     }
     if (removes) {
-      order.remove(0);
+      order.removeFirst();
     }
     List<Integer> common = List.copyOf(order);
     if (adds) {

@@ -421,8 +421,8 @@ final class PlanGenerator {
       return Adversary.NONE;
     }
     Kind[] strikes = {Kind.KILL, Kind.PAUSE, Kind.MUTE, Kind.SPLIT, Kind.ISOLATE, Kind.STOP};
-    Set<Kind> chosen = EnumSet.of(
-        strikes[random.nextInt(strikes.length)], strikes[random.nextInt(strikes.length)]);
+    Kind first = strikes[random.nextInt(strikes.length)];
+    Set<Kind> chosen = EnumSet.of(first, strikes[random.nextInt(strikes.length)]);
     return new Adversary(
         chosen,
         MESSAGES[random.nextInt(MESSAGES.length)],

@@ -65,7 +65,7 @@ class ArchiveReaderTest {
   void a_read_gets_no_rows_of_a_query_that_began_before_it() {
     List<CompletionStage<Map<String, byte[]>>> later = new ArrayList<>();
     duringNextQuery = () -> later.add(readLater("order/1"));
-    var unused = readLater("order/1");
+    var _ = readLater("order/1");
 
     tasks.remove().run();
     assertThat(later.get(0)).isNotDone();

@@ -44,7 +44,7 @@ class CrashingChildrenTest {
     crashed.exits("x", ExitReason.CRASHED_BY_CALL);
     assertThat(crashed.released).isEmpty();
 
-    var unused = new SegmentRegistrar(crashed.segment).terminate("x", new UUID(0, 2), true);
+    var _ = new SegmentRegistrar(crashed.segment).terminate("x", new UUID(0, 2), true);
 
     assertThat(crashed.released).containsExactly("x");
   }

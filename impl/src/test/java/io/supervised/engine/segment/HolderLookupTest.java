@@ -87,7 +87,7 @@ class HolderLookupTest {
   void a_call_does_not_wake_an_overdue_entity() {
     SegmentFixture fixture = overdue();
 
-    var unused = new SegmentPassivation(fixture.segment).wake("x");
+    var _ = new SegmentPassivation(fixture.segment).wake("x");
     fixture.replicate();
 
     assertThat(fixture.trace).containsOnlyOnce("start x EUR");

@@ -113,7 +113,7 @@ final class LifeSimulation {
       holder.call();
     } else if (!holder.isWanted()) {
       UUID start = OperationIds.firstCall(newOperation());
-      var unused = holder
+      var _ = holder
           .registrar()
           .startOne(new StartOrder(CHILD, start, SampleEntries.spec("", Restart.PERMANENT)));
     }
@@ -136,7 +136,7 @@ final class LifeSimulation {
     UUID operation = requireNonNull(deletion);
     ChildEntry before = holder.isWanted() ? holder.supervisor.known(CHILD) : null;
     deleting = true;
-    var unused = (repeats && mutant != Mutant.REPEATS_BLINDLY
+    var _ = (repeats && mutant != Mutant.REPEATS_BLINDLY
             ? holder.registrar().terminateAgain(CHILD, operation, true)
             : holder.registrar().terminate(CHILD, operation, true))
         .thenAccept(reply -> {

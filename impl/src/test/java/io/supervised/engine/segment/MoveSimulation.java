@@ -65,7 +65,7 @@ final class MoveSimulation {
     runUntilQuiescent(1000);
     StoredSpec spec = new StoredSpec(
         CHILD, Restart.PERMANENT, LIMIT, StoredSpec.DEFAULT_STOP, StoredSpec.ANYWHERE, new byte[0]);
-    var unused = holders
+    var _ = holders
         .get(HOME)
         .registrar()
         .start(List.of(new StartOrder(CHILD, operation(), spec.encoded())));
@@ -121,7 +121,7 @@ final class MoveSimulation {
     if (runner != null) {
       count++;
       int counted = count;
-      var unused = runner.saveCount(activation, counted).thenAccept(kept -> {
+      var _ = runner.saveCount(activation, counted).thenAccept(kept -> {
         if (kept) {
           acknowledged = Math.max(acknowledged, counted);
         }
@@ -219,7 +219,7 @@ final class MoveSimulation {
   void stopped(SimulatedSegmentHolder on, Token token) {
     if (runner == on && token.equals(activation)) {
       trace.add("end");
-      var unused = on.saveCount(token, count);
+      var _ = on.saveCount(token, count);
       runner = null;
       on.ended(token, ExitReason.ASKED);
     }
@@ -247,7 +247,7 @@ final class MoveSimulation {
         : received.thenCompose(reply -> reply.kind() == Kind.DONE
             ? send(HOME, registrar -> registrar.refer(CHILD, to.segment(), to.moves()))
             : received);
-    var unused = referred.thenAccept(reply -> arrived.accept(reply.kind() == Kind.DONE));
+    var _ = referred.thenAccept(reply -> arrived.accept(reply.kind() == Kind.DONE));
   }
 
   // ---- invariants

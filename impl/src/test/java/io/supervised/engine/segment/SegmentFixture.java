@@ -230,7 +230,7 @@ public final class SegmentFixture implements PlainSegmentServices {
   }
 
   void passivate(String child) {
-    var unused = new SegmentPassivation(segment).stopUnused(child, tokenOf(child), true);
+    var _ = new SegmentPassivation(segment).stopUnused(child, tokenOf(child), true);
   }
 
   /** All writes reach all members. */

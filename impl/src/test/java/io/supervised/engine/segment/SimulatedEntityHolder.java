@@ -92,7 +92,7 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
       simulation.violations.add("a call has run before all owners had the entry");
     }
     int calls = ++entity.calls;
-    var unused = entity
+    var _ = entity
         .request
         .activation()
         .writeState(entity.request.token(), new Snapshot(0, new byte[] {(byte) calls}), null)
@@ -144,7 +144,7 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
             && simulation.mutant != LifeSimulation.Mutant.CALLS_BEFORE_ENTRY
         ? entity.request.activation().awaitEntry(entity.request.token())
         : CompletableFuture.completedStage(true);
-    var unused = entry.thenAccept(known -> simulation.later(() -> activate(entity, known)));
+    var _ = entry.thenAccept(known -> simulation.later(() -> activate(entity, known)));
   }
 
   private void activate(Running entity, boolean known) {
@@ -234,7 +234,7 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
 
   @Override
   public void putWithMark(String child, ChildEntry tombstone, ChildEntry mark) {
-    var unused = states.write(child, mark, () -> write(tombstone, mark));
+    var _ = states.write(child, mark, () -> write(tombstone, mark));
   }
 
   @Override
@@ -245,7 +245,7 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
           .inFlight(child)
           .filter(last -> last.written().compareTo(version) > 0)
           .isEmpty()) {
-        var unused = states.write(child, new ChildEntry(nothing, version, version, null));
+        var _ = states.write(child, new ChildEntry(nothing, version, version, null));
       }
     };
   }

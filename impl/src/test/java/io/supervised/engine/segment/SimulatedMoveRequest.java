@@ -29,7 +29,7 @@ final class SimulatedMoveRequest {
   }
 
   private void askAt(int segment) {
-    var unused = simulation
+    var _ = simulation
         .send(
             segment,
             registrar -> accepted

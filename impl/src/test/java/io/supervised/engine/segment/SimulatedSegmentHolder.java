@@ -140,9 +140,9 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   /** Executes a command, which is unsettled if the holder dies before it replies. */
   void execute(Function<Registrar, CompletionStage<Reply>> command, Consumer<Reply> reply) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
-    var unused = answer.thenAccept(reply);
+    var _ = answer.thenAccept(reply);
     pendingReplies.add(() -> answer.complete(Reply.of(Kind.UNSETTLED)));
-    var unusedToo = command.apply(registrar()).thenAccept(answer::complete);
+    var _ = command.apply(registrar()).thenAccept(answer::complete);
   }
 
   // ---- from the segment
@@ -224,7 +224,7 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
     DesiredState nothing = new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE);
     return () -> {
-      var unused = states.write(child, new ChildEntry(nothing, version, version, null));
+      var _ = states.write(child, new ChildEntry(nothing, version, version, null));
     };
   }
 

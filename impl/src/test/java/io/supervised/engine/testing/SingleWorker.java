@@ -36,7 +36,7 @@ public final class SingleWorker implements AutoCloseable {
     return task.get(SOON.toMillis(), MILLISECONDS);
   }
 
-  /** A future whose waits run the tasks of this pool. On JDK 17, a plain one runs only those of the common pool. */
+  /** A future whose waits run the tasks of this pool. */
   public <V> CompletableFuture<V> newFuture() {
     return new CompletableFuture<>() {
       @Override

@@ -62,7 +62,7 @@ public final class StreamingCaller extends Thread {
     try {
       if (expectsReply) {
         acquirePermits(name, 1);
-        var unused = child
+        var _ = child
             .callAsync(bean -> bean.write(id, number))
             .whenComplete((none, failed) -> onCompletion(name, number, failed));
       } else {

@@ -49,7 +49,7 @@ public class Tracking {
             .join();
       case "follow" -> {
         shipment.watch(Shipment::place).subscribe(new Places(watched));
-        var unused = shipment
+        var _ = shipment
             .await(Shipment::place, place::equals, Duration.ofMinutes(5))
             .thenAccept(reached -> awaited = reached);
         yield "done";

@@ -78,7 +78,7 @@ public class Harbour {
       shipped.close();
     }
     bookings.fire(new Booked(cargo));
-    var unused = book(cargo, commit);
+    var _ = book(cargo, commit);
   }
 
   public boolean inspect(String cargo, long begun) {

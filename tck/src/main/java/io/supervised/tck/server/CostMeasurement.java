@@ -112,12 +112,10 @@ public final class CostMeasurement {
 
   private Turn run(Application application) throws IOException, InterruptedException {
     Folders.clear(folder);
-    Path java = Jdks.atLeast(server.oldestJava());
     NodePlan plan = new NodePlan(
         "a",
         ServerFiles.made(folder.resolve("a")),
         ports.servers(),
-        java,
         new Archives(folder.resolve("archives"), List.of(), false, false),
         Optional.empty(),
         Map.of("supervised.transport.port", Integer.toString(ports.transport())));

@@ -76,14 +76,9 @@ public final class Maven {
     run(said -> {}, wanted, arguments);
   }
 
-  /** Prepares a run of a certain version of Maven, whichever runs the test. */
-  static Launcher ofVersion(String version, String... arguments) {
-    Path home = ServerFiles.unpacked(
-        artifact("org.apache.maven:apache-maven:" + version + ":zip:bin"), "maven-" + version);
-    return launcher(home.resolve("bin/mvn").toString(), arguments);
-  }
-
-  private static Launcher launcher(String program, String... arguments) {
+  /** Prepares a run of the Maven that runs the test. */
+  static Launcher launcher(String... arguments) {
+    String program = System.getProperty("supervised.tck.maven", "mvn");
     List<String> command = new ArrayList<>(List.of(program, "-q", "-B"));
     if (System.getProperty("supervised.tck.maven-mode", "").equals("offline=true")) {
       command.add("-o");
@@ -94,7 +89,7 @@ public final class Maven {
   }
 
   private static void run(Consumer<String> onFailure, String wanted, String... arguments) {
-    Launcher launcher = launcher(System.getProperty("supervised.tck.maven", "mvn"), arguments);
+    Launcher launcher = launcher(arguments);
     Launcher.Result maven;
     try {
       maven = launcher.run();

@@ -7,7 +7,6 @@ import io.supervised.tck.modules.library.ModuleNames;
 import io.supervised.tck.modules.library.Resident;
 import io.supervised.tck.modules.listener.ShopListener;
 import io.supervised.tck.modules.office.OfficeChild;
-import io.supervised.tck.modules.setting.ModuleSetting;
 import io.supervised.tck.modules.shop.ShopChild;
 import io.supervised.tck.modules.startup.Opening;
 import io.supervised.tck.modules.stock.StockChild;
@@ -65,13 +64,11 @@ final class ModuleArchives {
 
   private final boolean inOrder;
   private final boolean onlyWars;
-  private final boolean injectsSettings;
   private final String main;
 
   /** Modules that start in order share one persistence unit, because WildFly cannot inject that of a later module into any CDI bean. */
   ModuleArchives(Path folder, List<Path> libraries, Server server, boolean inOrder) {
     this.onlyWars = server.separatesOnlyWars();
-    this.injectsSettings = server.injectsSettings();
     String first = onlyWars ? "shop" : "stock";
     this.main = inOrder && server.revealsModuleOrder() ? first : "office";
     this.inOrder = inOrder;
@@ -107,9 +104,6 @@ final class ModuleArchives {
       for (Class<?> type : List.of(
           Logbook.class, Resident.class, ModuleNames.class, ShopChild.class, Storeman.class)) {
         addClass(out, CLASSES, type);
-      }
-      if (!injectsSettings) {
-        addClass(out, CLASSES, ModuleSetting.class);
       }
       Archives.addAll(libraries, "WEB-INF/lib/", out);
     }

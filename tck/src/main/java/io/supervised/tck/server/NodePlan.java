@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  * @param name the node's name
  * @param folder its own, empty
  * @param port the first of a hundred that are its own
- * @param java the home of the JDK to run on
  * @param archives what is deployed
  * @param serverWide the one jar for all applications of the server, instead of a library in the WAR
  * @param properties system properties of its JVM
@@ -23,7 +22,6 @@ public record NodePlan(
     String name,
     Path folder,
     int port,
-    Path java,
     Archives archives,
     Optional<Path> serverWide,
     Map<String, String> properties) {
@@ -53,7 +51,12 @@ public record NodePlan(
     return serverWide.isPresent() ? archives.describedThinWar("tck") : war();
   }
 
+  /** The home of the JDK, which is that of the test. */
+  public Path java() {
+    return Path.of(System.getProperty("java.home"));
+  }
+
   public String javaCommand() {
-    return java.resolve("bin").resolve("java").toString();
+    return java().resolve("bin").resolve("java").toString();
   }
 }

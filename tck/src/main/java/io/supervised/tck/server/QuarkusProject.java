@@ -21,10 +21,7 @@ public final class QuarkusProject {
       System.getProperty("supervised.tck.quarkus-version", "3.33.2");
 
   /** The example is also tested on this version, with the BOM of the Quarkus platform. */
-  static final String NEWEST_VERSION = "3.38.2";
-
-  /** Dev mode refuses Maven 3.8, with which this project can be built. */
-  private static final String MAVEN_OF_DEV_MODE = "3.9.16";
+  static final String NEWEST_VERSION = "3.40.2.1";
 
   private static final Path EXAMPLE = Path.of("../examples/quarkus");
 
@@ -99,8 +96,7 @@ public final class QuarkusProject {
 
   /** Prepares {@code mvn quarkus:dev}, which runs the application in a further process. */
   Launcher devMode(int httpPort, int transportPort) {
-    return Maven.ofVersion(
-        MAVEN_OF_DEV_MODE,
+    return Maven.launcher(
         "-f",
         pom.toString(),
         "-Ddebug=false",

@@ -39,7 +39,6 @@ final class Results implements BeforeEachCallback, TestWatcher {
     formed = false;
     try {
       next.obtain();
-      Jdks.atLeast(next.oldestJava());
     } catch (Server.MissingException reason) {
       missing = String.valueOf(reason.getMessage());
     }

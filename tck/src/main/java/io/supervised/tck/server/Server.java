@@ -22,11 +22,6 @@ public interface Server {
   /** How a user adds the library to it, one sentence. */
   String howToAdd();
 
-  /** The oldest Java release on which it runs. */
-  default int oldestJava() {
-    return 17;
-  }
-
   /** Whether it runs an Infinispan itself, whose threads are called as those of an application's. */
   default boolean hasGridOfItsOwn() {
     return false;
@@ -44,11 +39,6 @@ public interface Server {
 
   /** Whether {@code initialize-in-order} decides in which module the beans of an EAR's libraries run. */
   default boolean revealsModuleOrder() {
-    return true;
-  }
-
-  /** Whether it injects a {@code @ConfigProperty}, as it is set up here. */
-  default boolean injectsSettings() {
     return true;
   }
 

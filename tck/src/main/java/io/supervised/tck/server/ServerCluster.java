@@ -22,7 +22,6 @@ public final class ServerCluster implements TckCluster {
   private final PortArea ports = PortArea.draw();
   private final TelemetryReceiver telemetry;
   private final Server server;
-  private final Path java;
   private final Path folder;
   private final Archives archives;
   private final Optional<Path> serverWide;
@@ -57,7 +56,6 @@ public final class ServerCluster implements TckCluster {
       throws IOException {
     this.telemetry = new TelemetryReceiver(ports.telemetry());
     this.server = server;
-    this.java = Jdks.atLeast(server.oldestJava());
     this.serverWide = serverWide;
     this.folder = ServerFiles.work().resolve("nodes").resolve(server.id() + name);
     Folders.clear(folder);
@@ -103,7 +101,6 @@ public final class ServerCluster implements TckCluster {
         ServerFiles.made(folder.resolve(name)),
         Ports.firstFree(
             nodes.isEmpty() ? ports.servers() : nodes.get(nodes.size() - 1).port() + PORTS, PORTS),
-        java,
         archives,
         serverWide,
         TestStores.memoryUnlessChosen(properties));

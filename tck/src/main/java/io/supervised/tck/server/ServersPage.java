@@ -126,7 +126,7 @@ final class ServersPage {
     StringBuilder text = new StringBuilder("""
         # Servers
 
-        Supervised is tested on the following servers and runtimes. Each has passed all checks that its row does not name.
+        Supervised is tested on the following servers and runtimes. Each has passed all checks that its row does not name. Payara Server 7 and TomEE 10 are not tested, and their earlier versions cannot run Java 25.
 
         The [tests](../internals/testing.md#servers) generate this page. `mvn verify -P servers -pl tck -am` runs all servers, and `-Dservers=wildfly,liberty` only those with these ids.
 

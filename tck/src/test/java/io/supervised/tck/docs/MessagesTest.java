@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.tck.docs.MessageScanner.Definition;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ class MessagesTest {
     }
     assertThat(PAGE)
         .as("regenerate the page with: %s", COMMAND)
-        .usingCharset("UTF-8")
+        .usingCharset(StandardCharsets.UTF_8)
         .hasContent(expected);
   }
 

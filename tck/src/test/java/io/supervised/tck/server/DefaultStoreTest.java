@@ -77,7 +77,6 @@ class DefaultStoreTest {
   private static void obtain(Server server) {
     try {
       server.obtain();
-      Jdks.atLeast(server.oldestJava());
     } catch (Server.MissingException reason) {
       throw new TestAbortedException(reason.getMessage(), reason);
     }

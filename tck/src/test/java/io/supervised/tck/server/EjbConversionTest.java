@@ -62,7 +62,6 @@ class EjbConversionTest {
         "a",
         ServerFiles.made(folder.resolve("a")),
         Ports.firstFree(ports.servers(), 100),
-        Jdks.atLeast(server.oldestJava()),
         new Archives(folder.resolve("archives"), List.of(), false, false),
         Optional.empty(),
         Map.of(

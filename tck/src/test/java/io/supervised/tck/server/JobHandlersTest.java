@@ -10,7 +10,6 @@ import io.supervised.tck.server.kind.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,10 +47,7 @@ class JobHandlersTest {
     boolean separates = !server.limits().containsKey(Check.MODULES);
     Path folder = ServerFiles.made(ServerFiles.work().resolve(server.id() + "-handlers"));
     try (ServerCluster cluster = new ServerCluster(server, "-handlers", Archives.libraries())) {
-      // Payara would otherwise start a node for each WAR.
-      ServerNode node =
-          cluster.begin("a", server, Map.of("fish.payara.ear-combined-cdi-deployment", "true"));
-      Starting.up(node);
+      ServerNode node = cluster.start("a");
       node.deploy(
           separates
               ? ear(folder)

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -41,7 +40,7 @@ class JobsInTransactionsTest {
   private enum Point {
     BEFORE_COMMIT(0, "TRIGGER %s AFTER INSERT ON supervised_outbox"),
     DURING_COMMIT(1, "CONSTRAINT TRIGGER %s AFTER INSERT ON supervised_outbox INITIALLY DEFERRED"),
-    AFTER_HAND_OVER(2, "TRIGGER %s AFTER DELETE ON supervised_outbox");
+    AFTER_HANDOFF(2, "TRIGGER %s AFTER DELETE ON supervised_outbox");
 
     private final int number;
     private final String trigger;
@@ -118,7 +117,7 @@ class JobsInTransactionsTest {
     try {
       for (int client = 0; client < 2 * CLIENTS_PER_NODE; client++) {
         ServerNode node = nodes.get(client % 2);
-        Future<?> unused = clients.submit(() -> sendCommands(node));
+        var _ = clients.submit(() -> sendCommands(node));
       }
       int rounds = Point.values().length + 1;
       for (Point point : Point.values()) {
@@ -166,11 +165,11 @@ class JobsInTransactionsTest {
       lock.execute("SELECT pg_advisory_lock(" + point.number + ")");
       allow(transactions - transactions / 5 / 2 * 5);
       // A node deletes rows on one connection.
-      int expected = point == Point.AFTER_HAND_OVER ? 2 : 2 * CLIENTS_PER_NODE;
+      int expected = point == Point.AFTER_HANDOFF ? 2 : 2 * CLIENTS_PER_NODE;
       Eventually.holds(
           () -> assertThat(select("COUNT(*) " + waiting)).isGreaterThanOrEqualTo(expected));
       node.kill();
-      if (point == Point.AFTER_HAND_OVER) {
+      if (point == Point.AFTER_HANDOFF) {
         execute("SELECT pg_terminate_backend(pid) " + waiting);
       }
     }

@@ -108,7 +108,6 @@ final class ProductionCluster implements AutoCloseable {
         name,
         ServerFiles.made(folder.resolve(name)),
         port,
-        Jdks.atLeast(server.oldestJava()),
         new Archives(folder, List.of(), false, false),
         Optional.empty(),
         properties);

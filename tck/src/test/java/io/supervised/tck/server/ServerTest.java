@@ -256,7 +256,7 @@ class ServerTest {
   @Proves("job-transactions: a cancelled or failed attempt commits nothing on a server")
   void an_attempt_that_does_not_count_commits_nothing() {
     List.of("required", "new", "user").forEach(this::assertCommitsOnlyBeforeCancellation);
-    var unused = books(a, "import", "orders");
+    var _ = books(a, "import", "orders");
     Eventually.holds(() -> assertThat(linesOf("orders")).isEqualTo("attempt 2"));
   }
 
@@ -265,13 +265,13 @@ class ServerTest {
   @Shows(Check.EJB)
   @Proves("job-transactions: nor does a session bean that it calls")
   void a_session_bean_commits_nothing_for_a_cancelled_attempt() {
-    List.of("container", "bean").forEach(this::assertCommitsOnlyBeforeCancellation);
+    List.of("container", "bean", "context").forEach(this::assertCommitsOnlyBeforeCancellation);
   }
 
   private void assertCommitsOnlyBeforeCancellation(String form) {
-    var unused = books(a, "book", form);
+    var _ = books(a, "book", form);
     Eventually.holds(() -> assertThat(linesOf(form)).as(form).endsWith("waiting"));
-    unused = books(b, "cancel", form);
+    var _ = books(b, "cancel", form);
     Eventually.holds(() -> assertThat(linesOf(form)).as(form).endsWith("ended"));
     assertThat(linesOf(form)).as(form).isEqualTo("before,waiting,failed,failed,ended");
   }

@@ -23,14 +23,15 @@ class ServersPageTest {
     ServersPage first = new ServersPage();
     first.put(
         Subject.ORDER_SERVICE, Servers.named("wildfly"), row("Old", Outcome.FAILS, "outdated"));
-    first.put(Subject.ORDER_SERVICE, Servers.named("tomee"), row("Other", Outcome.LIMIT, "reason"));
+    first.put(
+        Subject.ORDER_SERVICE, Servers.named("liberty"), row("Other", Outcome.LIMIT, "reason"));
 
     ServersPage second = ServersPage.parse(first.text());
     second.put(Subject.ORDER_SERVICE, Servers.named("wildfly"), row("New", Outcome.WORKS, ""));
 
     assertThat(second.text())
         .contains("| New (`wildfly`) | None | **JAX-RS")
-        .contains("| Other (`tomee`) | **the recipe** (unavailable): reason | **JAX-RS")
+        .contains("| Other (`liberty`) | **the recipe** (unavailable): reason | **JAX-RS")
         .doesNotContain("| Old ", "outdated");
   }
 
@@ -51,7 +52,9 @@ class ServersPageTest {
   void a_failure_keeps_its_row_whatever_its_message_contains() {
     ServersPage page = new ServersPage();
     page.put(
-        Subject.ORDER_SERVICE, Servers.named("tomee"), row("A", Outcome.FAILS, "a | b<br>\n**c**"));
+        Subject.ORDER_SERVICE,
+        Servers.named("liberty"),
+        row("A", Outcome.FAILS, "a | b<br>\n**c**"));
 
     assertThat(ServersPage.parse(page.text()).text()).isEqualTo(page.text()).contains("(fails)");
   }

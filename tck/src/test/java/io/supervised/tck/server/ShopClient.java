@@ -201,7 +201,7 @@ record ShopClient(int port, String user) {
 
     @Override
     public void close() {
-      var unused = subscription.thenAccept(Flow.Subscription::cancel);
+      var _ = subscription.thenAccept(Flow.Subscription::cancel);
     }
   }
 

@@ -52,7 +52,7 @@ public record IndexedCalls(String database) implements Row {
       cluster.first().ask("create 0 " + count);
       BitSet all = new BitSet();
       all.set(0, count);
-      var unused = Turn.warm(cluster, Workload.IN_FLIGHT, all);
+      var _ = Turn.warm(cluster, Workload.IN_FLIGHT, all);
       List<Map<Kind, Double>> rounds = new ArrayList<>();
       List<Kind> order = new ArrayList<>(List.of(Kind.values()));
       while (rounds.size() < ROUNDS) {

@@ -68,10 +68,10 @@ public record QueuedJobs(String database) implements Row {
   /** Leaves the queue empty. */
   private void measureThroughput(Cluster cluster, Figures figures) throws Exception {
     await("a job on each node", () -> {
-      var unused = refill(cluster);
+      var _ = refill(cluster);
       return !cluster.numbers("empty-jobs").contains(0L);
     });
-    var unused = load(cluster, "Warm-up", WARM_UP_SECONDS);
+    var _ = load(cluster, "Warm-up", WARM_UP_SECONDS);
     figures.add(name() + ", empty jobs/s", load(cluster, "Measured", SECONDS));
     long all = refill(cluster).started() + BACKLOG;
     await(all + " empty jobs", () -> {

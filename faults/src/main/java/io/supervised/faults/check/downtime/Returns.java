@@ -1,7 +1,6 @@
 package io.supervised.faults.check.downtime;
 
 import io.supervised.faults.history.Event;
-import io.supervised.faults.history.EventKind;
 import io.supervised.faults.history.History;
 import io.supervised.faults.history.Life;
 import java.util.ArrayList;
@@ -57,17 +56,18 @@ public record Returns(List<Long> leased, List<Long> answered) {
     }
 
     private void follow(Event event) {
-      if (event.kind() == EventKind.JOINED) {
-        leases.all.add(event.life());
-      } else if (event.kind() == EventKind.CALL_SENT) {
-        answers.all.add(new Question(event.life(), event.child()));
-      } else if (event.kind() == EventKind.HEAL) {
-        leases.from(event.mono());
-        answers.from(event.mono());
-      } else if (event.kind() == EventKind.LEASE) {
-        leases.came(event.life(), event.mono(), leased::add);
-      } else if (event.kind() == EventKind.CALL_OK) {
-        answers.came(new Question(event.life(), event.child()), event.mono(), answered::add);
+      switch (event.kind()) {
+        case JOINED -> leases.all.add(event.life());
+        case CALL_SENT -> answers.all.add(new Question(event.life(), event.child()));
+        case HEAL -> {
+          leases.from(event.mono());
+          answers.from(event.mono());
+        }
+        case LEASE -> leases.came(event.life(), event.mono(), leased::add);
+        case CALL_OK ->
+          answers.came(new Question(event.life(), event.child()), event.mono(), answered::add);
+
+        default -> {}
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.supervised.faults.check.downtime;
 
 import io.supervised.faults.history.Event;
-import io.supervised.faults.history.EventKind;
 import io.supervised.faults.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,23 +45,26 @@ public record Takeovers(Map<String, List<Long>> nanos, List<String> missing) {
     }
 
     private void follow(Event event) {
-      if (event.kind() == EventKind.ACT) {
-        active(event).put(event.child(), event);
-        Event kill = waiting.remove(event.child());
-        if (kill != null) {
-          nanos
-              .computeIfAbsent(kill.detail(), reason -> new ArrayList<>())
-              .add(event.mono() - kill.mono());
+      switch (event.kind()) {
+        case ACT -> {
+          active(event).put(event.child(), event);
+          Event kill = waiting.remove(event.child());
+          if (kill != null) {
+            nanos
+                .computeIfAbsent(kill.detail(), reason -> new ArrayList<>())
+                .add(event.mono() - kill.mono());
+          }
         }
-      } else if (event.kind() == EventKind.DEA) {
-        active(event).remove(event.child());
-      } else if (event.kind() == EventKind.KILL) {
-        activeByLife
-            .getOrDefault(event.child(), Map.of())
-            .keySet()
-            .forEach(child -> waiting.put(child, event));
-      } else if (event.kind() == EventKind.CLOSED) {
-        activeByLife.clear(); // what is killed now is the end of the run
+        case DEA -> active(event).remove(event.child());
+        case KILL -> {
+          activeByLife
+              .getOrDefault(event.child(), Map.of())
+              .keySet()
+              .forEach(child -> waiting.put(child, event));
+        }
+        case CLOSED -> activeByLife.clear(); // what is killed now is the end of the run
+
+        default -> {}
       }
     }
 

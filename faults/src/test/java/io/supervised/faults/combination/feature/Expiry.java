@@ -66,7 +66,7 @@ public final class Expiry implements Feature {
 
     void close(@Observes @Durable EntityEnded ended, EventDelivery delivery) {
       // If the last state is lost, this throws, and the row stays open.
-      var unused = bank.entities(Session.class).lastState(ended, Visits.class);
+      var _ = bank.entities(Session.class).lastState(ended, Visits.class);
       write(delivery, false);
     }
 

@@ -78,8 +78,7 @@ public final class OverloadedUnits implements Feature {
     client.ask(
         "floods vault/v0",
         bank -> tickets.sendAtOnce(COURIERS.size(), (place, ticket) -> {
-          var unusedLoad =
-              bank.entities(Vault.class).child("v0").within(DEADLINE).callAsync(Vault::stored);
+          var _ = bank.entities(Vault.class).child("v0").within(DEADLINE).callAsync(Vault::stored);
           return bank.entities(Courier.class)
               .child(COURIERS.get(place))
               .within(DEADLINE)

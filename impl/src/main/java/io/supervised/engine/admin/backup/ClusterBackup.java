@@ -79,7 +79,7 @@ public final class ClusterBackup {
   private void saveStates() {
     progress.accept(0);
     // finds the usual failures before the members are asked
-    var unused = node.namesIn(node.registry().guard().lost().stream().findAny().orElse(0));
+    var _ = node.namesIn(node.registry().guard().lost().stream().findAny().orElse(0));
     node.askOperators(NodeOperator::saveStates)
         .forEach((member, unsaved) -> warnings.addAll(unsaved
             .map(names -> names.stream().map(BackupLog.LOG::childNotSaved).toList())

@@ -70,7 +70,7 @@ final class ClusterCut {
       }
       throw failed;
     } finally {
-      var unused = sendAll(Step.END);
+      var _ = sendAll(Step.END);
     }
   }
 
@@ -81,7 +81,7 @@ final class ClusterCut {
 
   private void readSegment(int segment) {
     TombstoneHorizon horizon = node.lookup().horizon(segment);
-    var unused = registry.guard().read(segment, () -> {
+    var _ = registry.guard().read(segment, () -> {
       registry.listings().forEachFrameIn(segment, (key, entry) -> {
         if (!isOutdatedCopy(key, entry, horizon)) {
           image.add(key, entry);
@@ -134,7 +134,7 @@ final class ClusterCut {
     while (piece.bytes().length > 0) {
       batch.writeBytes(piece.bytes());
       if (piece.status() == Status.DONE) {
-        var unused = WireInput.decode(batch.toByteArray(), in -> {
+        var _ = WireInput.decode(batch.toByteArray(), in -> {
           while (in.remaining() > 0) {
             image.add(in.readUTF(), in.readBytes());
           }

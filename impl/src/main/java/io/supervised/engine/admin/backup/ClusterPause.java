@@ -32,7 +32,7 @@ record ClusterPause(BackupContext node, UUID restore, Instant time) {
   void end() {
     awaitMembers(); // one that has rejoined meanwhile may still have had calls in flight
     write(holder -> holder.markRestore(new RestoreMarker(restore, time, true)));
-    var unused = node.askOperators(NodeOperator::followRestore);
+    var _ = node.askOperators(NodeOperator::followRestore);
   }
 
   private void write(Function<Registrar, CompletionStage<Reply>> command) {

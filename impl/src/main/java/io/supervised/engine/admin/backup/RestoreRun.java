@@ -214,7 +214,7 @@ final class RestoreRun {
       return true; // the sender reports its damage
     }
     Stream<Snapshot> prepared =
-        Stream.ofNullable(Ledger.unitsOf(whole.record()).intent()).map(Intent::next);
+        Optional.ofNullable(Ledger.unitsOf(whole.record()).intent()).map(Intent::next).stream();
     return Stream.concat(Stream.of(whole.record()), prepared)
         .flatMap(record -> Ledger.of(record).outbox().stream())
         .map(PendingMessage::receiver)

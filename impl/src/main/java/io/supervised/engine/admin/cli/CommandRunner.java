@@ -99,15 +99,14 @@ public final class CommandRunner {
   }
 
   private static int reportFailure(Exception failed, PrintStream err) throws Exception {
-    if (failed instanceof CommandFailure failure) {
-      err.println(failure.getMessage());
-      return failure.exitCode();
-    } else if (failed instanceof InterruptedException) {
-      Thread.currentThread().interrupt();
-    } else if (failed instanceof IOException) {
-      err.println("The command failed: " + failed);
-    } else {
-      throw failed;
+    switch (failed) {
+      case CommandFailure failure -> {
+        err.println(failure.getMessage());
+        return failure.exitCode();
+      }
+      case InterruptedException _ -> Thread.currentThread().interrupt();
+      case IOException _ -> err.println("The command failed: " + failed);
+      default -> throw failed;
     }
     return ExitCodes.FAILED;
   }

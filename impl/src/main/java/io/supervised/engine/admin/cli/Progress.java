@@ -23,7 +23,7 @@ final class Progress implements AutoCloseable {
     this.root = root;
     this.verb = verb;
     long millis = INTERVAL.toMillis();
-    var unused = poller.scheduleWithFixedDelay(
+    var _ = poller.scheduleWithFixedDelay(
         () -> show(answers.get().replaceAll("\\D", "")), millis, millis, TimeUnit.MILLISECONDS);
   }
 

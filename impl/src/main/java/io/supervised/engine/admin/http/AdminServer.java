@@ -45,7 +45,7 @@ public final class AdminServer implements AutoCloseable {
     threads = Executors.newCachedThreadPool(factory);
     watchdog = Executors.newSingleThreadScheduledExecutor(factory);
     StallGuard stalls = new StallGuard(nanoTime);
-    var unused = watchdog.scheduleWithFixedDelay(stalls::disconnectOverdue, 1, 1, TimeUnit.SECONDS);
+    var _ = watchdog.scheduleWithFixedDelay(stalls::disconnectOverdue, 1, 1, TimeUnit.SECONDS);
     AdminDispatcher dispatcher = new AdminDispatcher(routes, new AccessControl(options), stalls);
     server.setExecutor(exchange -> threads.execute(() -> {
       stalls.begin(AdminDispatcher.STALL_LIMIT);

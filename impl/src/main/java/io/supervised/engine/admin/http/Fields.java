@@ -29,25 +29,29 @@ public final class Fields {
   /** Returns the value with all records replaced, at any depth. */
   public static @Nullable Object of(@Nullable Object value) {
     Map<Object, @Nullable Object> members = new LinkedHashMap<>();
-    if (value instanceof Optional<?> optional) {
-      return of(optional.orElse(null));
-    } else if (value instanceof Collection<?> items) {
-      return items.stream().<@Nullable Object>map(Fields::of).toList();
-    } else if (value instanceof Map<?, ?> map) {
-      map.forEach((name, member) -> members.put(name, of(member)));
-    } else if (value instanceof Record record) {
-      for (RecordComponent component : record.getClass().getRecordComponents()) {
-        Method accessor = component.getAccessor();
-        accessor.setAccessible(true);
-        Object member = of(Reflection.unchecked(() -> accessor.invoke(record)));
-        if (component.isAnnotationPresent(Inline.class) && member instanceof Map<?, ?> inner) {
-          members.putAll(inner);
-        } else if (member != null) {
-          members.put(component.getName(), member);
+    switch (value) {
+      case Optional<?> optional -> {
+        return of(optional.orElse(null));
+      }
+      case Collection<?> items -> {
+        return items.stream().<@Nullable Object>map(Fields::of).toList();
+      }
+      case Map<?, ?> map -> map.forEach((name, member) -> members.put(name, of(member)));
+      case Record record -> {
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+          Method accessor = component.getAccessor();
+          accessor.setAccessible(true);
+          Object member = of(Reflection.unchecked(() -> accessor.invoke(record)));
+          if (component.isAnnotationPresent(Inline.class) && member instanceof Map<?, ?> inner) {
+            members.putAll(inner);
+          } else if (member != null) {
+            members.put(component.getName(), member);
+          }
         }
       }
-    } else {
-      return value;
+      case null, default -> {
+        return value;
+      }
     }
     return members;
   }

@@ -129,23 +129,22 @@ public final class TextTable {
   /** Users' text may contain line breaks and terminal control sequences. */
   private static String cell(String name, @Nullable Object value) {
     Matcher unit = UNIT.matcher(name);
-    if (value == null) {
-      return "";
-    } else if (value instanceof Map<?, ?> members) {
-      return members.entrySet().stream()
-          .map(member ->
-              cell("", member.getKey()) + " " + cell(member.getKey() + "", member.getValue()))
-          .collect(Collectors.joining(", "));
-    } else if (value instanceof Collection<?> items) {
-      return items.stream().map(item -> cell(name, item)).collect(Collectors.joining(", "));
-    } else if (value instanceof Duration duration) {
-      return Durations.format(duration);
-    } else if (value instanceof Number amount && unit.find()) {
-      return measure(amount, unit.group().toLowerCase(Locale.ROOT));
-    }
-    return PROSE.contains(name)
-        ? value.toString().replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ")
-        : Escapes.escape(value.toString());
+    return switch (value) {
+      case Map<?, ?> members ->
+        members.entrySet().stream()
+            .map(member ->
+                cell("", member.getKey()) + " " + cell(member.getKey() + "", member.getValue()))
+            .collect(Collectors.joining(", "));
+      case Collection<?> items ->
+        items.stream().map(item -> cell(name, item)).collect(Collectors.joining(", "));
+      case Duration duration -> Durations.format(duration);
+      case Number amount when unit.find() -> measure(amount, unit.group().toLowerCase(Locale.ROOT));
+      case null -> "";
+      default ->
+        PROSE.contains(name)
+            ? value.toString().replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ")
+            : Escapes.escape(value.toString());
+    };
   }
 
   private static String measure(Number amount, String unit) {

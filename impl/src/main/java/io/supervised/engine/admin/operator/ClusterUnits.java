@@ -87,7 +87,7 @@ public record ClusterUnits(ClusterOperator cluster) {
 
   private void end(String entity, UnitId id, boolean commit, Map<String, String> failures) {
     try {
-      var unused =
+      var _ =
           cluster.askHolder(entity, (node, segment) -> node.endUnit(segment, entity, id, commit));
     } catch (NoSuchChildException absent) {
       UnitLog.LOG.debugf(absent, "entity '%s' has no record that a unit could hold", entity);

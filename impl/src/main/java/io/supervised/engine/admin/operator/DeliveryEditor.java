@@ -93,7 +93,7 @@ record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) 
     confirmation.requireStore(child.name());
     Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {
-      var unused = child.held().ask(StateReplacement::wake);
+      var _ = child.held().ask(StateReplacement::wake);
       return Optional.empty();
     }
     var task =

@@ -88,7 +88,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     requireStore(child);
     Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {
-      var unused = child.held().ask(StateReplacement::wake);
+      var _ = child.held().ask(StateReplacement::wake);
       return Optional.empty();
     }
     MailboxTask<JobRun> task = host.jobs().runNow(live.get(), method);

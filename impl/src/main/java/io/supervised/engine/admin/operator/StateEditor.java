@@ -64,7 +64,7 @@ record StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Cod
   }
 
   Optional<StateChanges> preview(JsonState document) {
-    var unused = rules(); // refuses a child without state before anything waits
+    var _ = rules(); // refuses a child without state before anything waits
     return latest().map(current -> validated(document, current).changes());
   }
 
@@ -76,7 +76,7 @@ record StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Cod
   }
 
   Optional<StateChanges> replace(JsonState document) {
-    var unused = rules(); // refuses a child without state before anything waits
+    var _ = rules(); // refuses a child without state before anything waits
     WriteConfirmation confirmation =
         new WriteConfirmation(store, reason -> AdminLog.LOG.unconfirmed(child.name(), reason));
     confirmation.requireStore(child.name());
@@ -138,7 +138,7 @@ record StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Cod
           child.write(edit.next().withLineage(current.lineageRound()));
       if (write.isPresent() && host.problems().startFailure(child.name()).isPresent()) {
         // the problem is listed until a start succeeds
-        var unused = child.held().ask(StateReplacement::wake);
+        var _ = child.held().ask(StateReplacement::wake);
       }
       return write.map(outcome -> new Write(outcome, edit.changes()));
     });

@@ -114,7 +114,7 @@ public final class WriteRecorder {
 
     private void endIfAbandoned() {
       if (!isCurrent() || System.nanoTime() - lastStep > IDLE_LIMIT.toNanos()) {
-        var unused = end();
+        var _ = end();
       } else if (recordings.containsKey(id)) {
         segments.threads().after(IDLE_CHECK_MILLIS, this::endIfAbandoned);
       }

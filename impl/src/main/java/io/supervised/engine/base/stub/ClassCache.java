@@ -24,6 +24,7 @@ public final class ClassCache<T> {
     this.compute = compute;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public T get(Class<?> type) {
     for (ClassLoader own = ClassCache.class.getClassLoader(); own != null; own = own.getParent()) {
       if (own.getParent() == type.getClassLoader()) {

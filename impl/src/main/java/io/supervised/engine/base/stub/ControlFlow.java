@@ -15,16 +15,16 @@ record ControlFlow(List<AbstractInsnNode> code) {
   /** Without the exception handlers. A conditional jump has its target last. */
   List<Integer> successorsOf(int at) {
     AbstractInsnNode instruction = code.get(at);
-    if (instruction instanceof JumpInsnNode jump) {
-      return jump.getOpcode() == Opcodes.GOTO
-          ? List.of(indexOf(jump.label))
-          : List.of(at + 1, indexOf(jump.label));
-    } else if (instruction instanceof TableSwitchInsnNode table) {
-      return targets(table.labels, table.dflt);
-    } else if (instruction instanceof LookupSwitchInsnNode lookup) {
-      return targets(lookup.labels, lookup.dflt);
-    }
-    return returns(at) || instruction.getOpcode() == Opcodes.ATHROW ? List.of() : List.of(at + 1);
+    return switch (instruction) {
+      case JumpInsnNode jump ->
+        jump.getOpcode() == Opcodes.GOTO
+            ? List.of(indexOf(jump.label))
+            : List.of(at + 1, indexOf(jump.label));
+      case TableSwitchInsnNode table -> targets(table.labels, table.dflt);
+      case LookupSwitchInsnNode lookup -> targets(lookup.labels, lookup.dflt);
+      default ->
+        returns(at) || instruction.getOpcode() == Opcodes.ATHROW ? List.of() : List.of(at + 1);
+    };
   }
 
   boolean returns(int at) {

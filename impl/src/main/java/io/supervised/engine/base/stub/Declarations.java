@@ -1,5 +1,6 @@
 package io.supervised.engine.base.stub;
 
+import io.supervised.spi.Handler;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -61,6 +62,14 @@ public record Declarations(List<Method> methods) {
   /** The result type of a method in a type, with the type arguments of the supertypes filled in. */
   public static Class<?> returnType(Class<?> type, Method method) {
     return new TypeArguments(type).resultOf(method);
+  }
+
+  /** The methods through which libraries invoke a bean, as its {@link Handler} interfaces declare them. */
+  public static Stream<Method> handlerMethodsOf(Class<?> bean) {
+    return typesOf(bean).stream()
+        .filter(type -> type.isAnnotationPresent(Handler.class))
+        .flatMap(type -> Stream.of(type.getMethods()))
+        .filter(method -> !Modifier.isStatic(method.getModifiers()));
   }
 
   /** A type and its supertypes: the classes from the subclass upward, then the interfaces, nearest first. */

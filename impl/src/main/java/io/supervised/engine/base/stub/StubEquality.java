@@ -24,6 +24,7 @@ public final class StubEquality {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   static boolean equal(Object stub, @Nullable String child, @Nullable Object other) {
     if (stub == other) {
       return true;

@@ -85,6 +85,7 @@ final class StubMethods {
     return isVirtual(method, type) && !Modifier.isFinal(method.getModifiers());
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isInSameRuntimePackage(Class<?> one, Class<?> other) {
     return one.getClassLoader() == other.getClassLoader()
         && one.getPackageName().equals(other.getPackageName());

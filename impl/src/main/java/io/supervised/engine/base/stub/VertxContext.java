@@ -44,14 +44,14 @@ final class VertxContext {
       return stage;
     }
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-    var unused = stage.whenComplete((value, failure) -> {
+    var _ = stage.whenComplete((value, failure) -> {
       try {
         context.execute(() -> Futures.complete(result, value, failure));
       } catch (RuntimeException | LinkageError closed) {
         result.completeExceptionally(closed);
       }
     });
-    var unusedAtEnd = result.whenComplete((value, failure) -> {
+    var _ = result.whenComplete((value, failure) -> {
       if (result.isCancelled()) {
         stage.toCompletableFuture().cancel(false);
       }

@@ -15,7 +15,7 @@ public final class DaemonThreads {
 
   /**
    * Wraps the task of a thread, so that the ended thread refers to no class of the application. Payara's transaction
-   * manager keeps ended threads. From JDK 19 on, they keep their task, but a {@link FutureTask} drops its own.
+   * manager keeps ended threads. They keep their task, but a {@link FutureTask} drops its own.
    */
   public static Runnable releasing(Runnable task) {
     return new FutureTask<>(() -> {

@@ -34,7 +34,7 @@ public final class QueuedStages extends RecursiveAction {
       return work.call();
     }
     QueuedStages queued = new QueuedStages(takeStages());
-    var unused = queued.fork();
+    var _ = queued.fork();
     try {
       return work.call();
     } finally {
@@ -68,7 +68,7 @@ public final class QueuedStages extends RecursiveAction {
   protected void compute() {
     int size = stages.size();
     for (; size > 1; size /= 2) {
-      var unused = new QueuedStages(stages.subList(size / 2, size)).fork();
+      var _ = new QueuedStages(stages.subList(size / 2, size)).fork();
     }
     stages.subList(0, size).forEach(ForkJoinTask::quietlyInvoke);
   }

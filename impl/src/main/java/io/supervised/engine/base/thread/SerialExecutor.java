@@ -97,7 +97,7 @@ public final class SerialExecutor {
     CompletableFuture<T> answer = new CompletableFuture<>();
     Runnable task = () -> {
       try {
-        var unused = question.get().thenAccept(answer::complete);
+        var _ = question.get().thenAccept(answer::complete);
       } catch (RuntimeException | Error failed) {
         answer.complete(otherwise);
         throw failed;

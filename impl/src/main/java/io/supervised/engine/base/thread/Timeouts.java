@@ -17,7 +17,7 @@ public final class Timeouts {
 
   /** Outlives every node, for retries that must run to tell a waiting caller that its node has stopped. */
   public static final Scheduler SCHEDULER = (millis, task) -> {
-    var unused = TIMER.schedule(task, millis, TimeUnit.MILLISECONDS);
+    var _ = TIMER.schedule(task, millis, TimeUnit.MILLISECONDS);
   };
 
   static {
@@ -33,7 +33,7 @@ public final class Timeouts {
       CompletableFuture<T> future, @Nullable T value, long millis) {
     if (!future.isDone()) {
       Future<?> due = TIMER.schedule(() -> future.complete(value), millis, TimeUnit.MILLISECONDS);
-      var unused = future.whenComplete((result, failure) -> due.cancel(false));
+      var _ = future.whenComplete((result, failure) -> due.cancel(false));
     }
     return future;
   }

@@ -118,7 +118,7 @@ public final class Waits {
 
     static Latch of(CompletableFuture<?> future, long nanos) {
       Latch latch = new Latch(nanos);
-      var unused = future.handle((value, failure) -> {
+      var _ = future.handle((value, failure) -> {
         latch.done.countDown();
         return latch;
       });
@@ -130,7 +130,7 @@ public final class Waits {
       if (nanos == Long.MAX_VALUE) {
         done.await(); // a thread dump then shows that the wait has no timeout
       } else {
-        var unused = done.await(nanos, TimeUnit.NANOSECONDS);
+        var _ = done.await(nanos, TimeUnit.NANOSECONDS);
       }
       return true;
     }

@@ -105,7 +105,7 @@ public final class Admission {
     if (leaveWindow == null) {
       call.allowSending();
     }
-    var unused = call.outcome().thenRun(() -> end(call, inFlight, leaveWindow));
+    var _ = call.outcome().thenRun(() -> end(call, inFlight, leaveWindow));
     return Decision.ADMIT;
   }
 

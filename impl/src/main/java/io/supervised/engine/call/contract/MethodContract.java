@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -84,7 +85,7 @@ public final class MethodContract {
   }
 
   private static Stream<MethodContract> of(Class<?> type, long key) {
-    return Stream.ofNullable(MethodTable.of(type).all().get(key))
+    return Optional.ofNullable(MethodTable.of(type).all().get(key)).stream()
         .map(method -> new MethodContract(type, method, SignatureClosure.of(List.of(type))));
   }
 

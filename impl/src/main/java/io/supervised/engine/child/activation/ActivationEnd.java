@@ -209,7 +209,7 @@ final class ActivationEnd implements CommitContext.Ending {
     synchronized (this) {
       worker = null;
     }
-    var unused = entry.whenComplete((replicated, failure) -> {
+    var _ = entry.whenComplete((replicated, failure) -> {
       if (failure != null || !replicated) {
         refuseStart();
       }

@@ -48,7 +48,7 @@ record ActivationStart(
     try {
       child.loadArguments();
       if (keeper == null && LedgerSection.of(child.plan().state().open()) != null) {
-        var unused = child.requireKeeper();
+        var _ = child.requireKeeper();
       } else if (keeper != null) {
         // First, because a termination asks for its outbox, and a new entity whether it exists.
         keeper.load();
@@ -133,7 +133,7 @@ record ActivationStart(
    */
   private void prepareDeliveries() {
     if (child.currentLedger().backlog().size() > 0 || child.isTerminating()) {
-      var unused = child.ledger();
+      var _ = child.ledger();
     }
   }
 

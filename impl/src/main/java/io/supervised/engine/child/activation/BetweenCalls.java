@@ -25,7 +25,7 @@ public record BetweenCalls(LiveChild child, ChildHost host, Executor decisions) 
         .schedule(() -> overdue.complete(true), child.plan().stopTimeout().toMillis());
     MailboxTask<Boolean> turn = new MailboxTask<>(false, true, instance -> true);
     child.enqueue(turn);
-    var unused = turn.result().thenRun(() -> {
+    var _ = turn.result().thenRun(() -> {
       limit.cancel(false);
       overdue.complete(false);
     });

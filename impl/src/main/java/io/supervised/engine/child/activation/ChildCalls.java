@@ -212,7 +212,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     } else {
       // The slot lasts until the write ends, or the writes of a burst would delay all calls.
       slot = null;
-      var unused = write.whenComplete((outcome, failure) -> taken.release());
+      var _ = write.whenComplete((outcome, failure) -> taken.release());
     }
   }
 
@@ -433,8 +433,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
 
   /** If the node has stopped, the call has already failed with an unknown outcome. */
   private void completeLater(Runnable completion) {
-    var unused =
-        host.threads().trySchedule(() -> complete(completion, false), Backoff.BUSY.millis());
+    var _ = host.threads().trySchedule(() -> complete(completion, false), Backoff.BUSY.millis());
   }
 
   /** Whether a returned stage is pending, other than that of the call which has the turn. */
@@ -533,7 +532,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
         && !(mode.pipelined() || mode.unit() || mode.concurrent())
         && waiting() > 0) {
       long begun = System.nanoTime();
-      var unused = write.thenRun(() -> counted.addCommitWait(begun, System.nanoTime()));
+      var _ = write.thenRun(() -> counted.addCommitWait(begun, System.nanoTime()));
     }
   }
 

@@ -188,7 +188,7 @@ public final class ChildHost {
     List<LiveChild> affected = List.copyOf(children.values());
     affected.forEach(child -> child.end().loseLease());
     deliveries.observerTurns().interrupt();
-    var unused = threads.trySchedule(
+    var _ = threads.trySchedule(
         () -> affected.forEach(child -> child.calls().running().interrupt()), callMillis);
   }
 
@@ -312,7 +312,7 @@ public final class ChildHost {
     if (before != null) {
       before.end();
     }
-    var unused = threads.schedule(() -> end(name, calls), MAX_WAIT_MILLIS);
+    var _ = threads.schedule(() -> end(name, calls), MAX_WAIT_MILLIS);
   }
 
   /** Passes the waiting calls to the next activation. */

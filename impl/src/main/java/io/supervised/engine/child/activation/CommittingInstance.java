@@ -181,7 +181,7 @@ final class CommittingInstance implements DeliveryContext {
   public void reportEnding() {
     if (!endingReported && child.bean().entity().isPresent()) {
       endingReported = true;
-      var unused = host.listener().ending(child).thenAccept(known -> endingReported = known);
+      var _ = host.listener().ending(child).thenAccept(known -> endingReported = known);
     }
   }
 

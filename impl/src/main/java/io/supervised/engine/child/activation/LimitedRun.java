@@ -59,7 +59,7 @@ final class LimitedRun {
           ? new InvocationTargetException(exceeded(thrown.getTargetException()))
           : thrown;
     } catch (IllegalAccessException | RuntimeException | Error unusable) {
-      var unused = end();
+      var _ = end();
       throw unusable;
     }
     boolean late = end();
@@ -122,7 +122,7 @@ final class LimitedRun {
       timer.cancel(false);
     }
     if (expired) {
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
     return expired;
   }
@@ -144,13 +144,13 @@ final class LimitedRun {
   /** The bean's own stage is left alone, because others may wait for it. */
   private <T> CompletionStage<T> limit(CompletionStage<T> stage, boolean late) {
     CompletableFuture<T> limited = new CompletableFuture<>();
-    var unused = stage.whenComplete(
+    var _ = stage.whenComplete(
         (value, thrown) -> Futures.complete(limited, value, late ? exceeded(thrown) : thrown));
     long left = limit.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
     Future<?> expiry =
         limited.isDone() ? null : threads.trySchedule(() -> expireStage(limited), left);
     if (expiry != null) {
-      var unusedToo = limited.whenComplete((value, thrown) -> expiry.cancel(false));
+      var _ = limited.whenComplete((value, thrown) -> expiry.cancel(false));
     }
     return limited;
   }

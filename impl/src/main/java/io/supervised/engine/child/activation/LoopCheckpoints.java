@@ -38,7 +38,7 @@ final class LoopCheckpoints {
     } catch (InterruptedException stop) {
       if (!taken.compareAndSet(false, true)) {
         // The loop must not change its fields during the snapshot.
-        var unused = Waits.join(snapshot.handle((write, failure) -> name));
+        var _ = Waits.join(snapshot.handle((write, failure) -> name));
       }
       Thread.currentThread().interrupt();
       throw WorkLog.LOG.checkpointFailed(name, "the thread was interrupted", stop);

@@ -36,7 +36,7 @@ record StageDeadline(HostedChild child, ChildThreads threads, Method method, Cal
       return stage;
     }
     CompletableFuture<T> limited = new CompletableFuture<>();
-    var unused = stage.whenComplete((value, thrown) -> Futures.complete(limited, value, thrown));
+    var _ = stage.whenComplete((value, thrown) -> Futures.complete(limited, value, thrown));
     if (!limited.isDone()) {
       call.timeLeft().or(this::declared).ifPresent(time -> expireAfter(time, limited));
     }
@@ -54,7 +54,7 @@ record StageDeadline(HostedChild child, ChildThreads threads, Method method, Cal
     long millis = Math.max(MIN_MILLIS, TimeUnit.MILLISECONDS.convert(time));
     Future<?> timer = threads.trySchedule(() -> expire(limited), millis);
     if (timer != null) { // otherwise the stop timeout ends the call
-      var unused = limited.whenComplete((value, thrown) -> timer.cancel(false));
+      var _ = limited.whenComplete((value, thrown) -> timer.cancel(false));
     }
   }
 

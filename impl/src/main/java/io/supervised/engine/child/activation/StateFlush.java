@@ -48,7 +48,7 @@ public final class StateFlush {
   private void saveNext() {
     StateOperations state = remaining.poll();
     if (state != null) {
-      var unused = Timeouts.orElse(state.save(true), false, WAIT_SECONDS * 1_000L)
+      var _ = Timeouts.orElse(state.save(true), false, WAIT_SECONDS * 1_000L)
           .whenCompleteAsync(
               (saved, failure) -> {
                 // a child that has stopped meanwhile saves its state itself

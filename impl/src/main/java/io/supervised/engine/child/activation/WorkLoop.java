@@ -34,7 +34,7 @@ record WorkLoop(LiveChild child, ChildHost host, LogContext log, Instance instan
     if (child.isRunning()
         && System.nanoTime() - waitingSince < MAX_DELAY.toNanos()
         && hasWorkOverdueBy(Duration.ofNanos(host.timerClock().nanoTime() - time))) {
-      var unused = host.threads()
+      var _ = host.threads()
           .trySchedule(() -> startAfterWorkDueAt(time, waitingSince), Backoff.BUSY.millis());
     } else {
       startNow();

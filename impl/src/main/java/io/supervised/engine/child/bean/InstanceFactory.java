@@ -59,6 +59,7 @@ public interface InstanceFactory {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public boolean is(Object candidate) {
           return candidate == created;
         }

@@ -61,7 +61,7 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
       run.methodReturned();
     }
     if (result instanceof CompletionStage<?> stage) {
-      var unused = stage.whenComplete(
+      var _ = stage.whenComplete(
           (value, failure) -> run.ended(failure == null ? null : Futures.unwrap(failure)));
     } else {
       run.ended(null);

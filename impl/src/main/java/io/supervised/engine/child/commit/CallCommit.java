@@ -216,16 +216,16 @@ public final class CallCommit {
         return effects == null ? stage : stageForCaller(stage);
       }
     } else {
-      var unused = transactions.rollbackTarget(null, true); // applied when the stage completes
+      var _ = transactions.rollbackTarget(null, true); // applied when the stage completes
     }
     CompletableFuture<T> result = new CompletableFuture<>();
     CompletableFuture<Runnable> completion = new CompletableFuture<>();
-    var unused = stage.whenComplete(
+    var _ = stage.whenComplete(
         (value, thrown) -> completion.complete(() -> finish(result, value, thrown)));
     if (completion.isDone()) {
       Waits.join(completion).run();
     } else {
-      var unusedToo = completion.thenAccept(completionExecutor()::execute);
+      var _ = completion.thenAccept(completionExecutor()::execute);
     }
     return result;
   }
@@ -350,7 +350,7 @@ public final class CallCommit {
     }
     Object held = detached;
     HeldReply reply = new HeldReply();
-    var unused = write.thenAcceptAsync(
+    var _ = write.thenAcceptAsync(
         outcome -> {
           if (outcome.isSafe()) {
             reply.complete(held);
@@ -381,7 +381,7 @@ public final class CallCommit {
 
   private <T> CompletionStage<T> stageForCaller(CompletionStage<T> stage) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    var unused = stage.whenComplete((value, thrown) ->
+    var _ = stage.whenComplete((value, thrown) ->
         Futures.complete(result, value, thrown == null ? null : forCaller(thrown)));
     return result;
   }

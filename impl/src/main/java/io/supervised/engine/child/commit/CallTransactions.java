@@ -48,12 +48,14 @@ public final class CallTransactions {
   }
 
   /** Whether this thread runs a call of the child that will commit changes of its ledger. */
+  @SuppressWarnings("ReferenceEquality")
   public static boolean isInCallOf(CommitContext child) {
     CallTransactions current = current();
     return current != null && current.child == child;
   }
 
   /** Whether this thread runs a concurrent call of the child that can be rolled back, which would also undo the changes of others. */
+  @SuppressWarnings("ReferenceEquality")
   public static boolean isInReversibleConcurrentCallOf(CommitContext child) {
     CallTransactions current = current();
     return current != null
@@ -257,7 +259,7 @@ public final class CallTransactions {
     keeper().markStale();
     lastCommitted = keeper().savepoint();
     if (call.isDurable()) {
-      var unused = keeper().replication().write();
+      var _ = keeper().replication().write();
     }
   }
 
@@ -278,7 +280,7 @@ public final class CallTransactions {
 
   /** The container intercepts {@code Stateful.snapshot} and {@code restore} like the method of the call. */
   private void withoutTracking(Runnable stateAccess) {
-    var unused = untracked(() -> {
+    var _ = untracked(() -> {
       stateAccess.run();
       return true;
     });

@@ -273,7 +273,7 @@ public final class HeldEvents {
         List<Held> written = events;
         events = new ArrayList<>();
         countAwaitedWrite(1);
-        var unused = write
+        var _ = write
             .thenAccept(outcome -> settle(written, outcome.isSafe()))
             .whenComplete((settled, failed) -> countAwaitedWrite(-1));
       }

@@ -78,7 +78,7 @@ public final class OutsideEffects {
 
   /** Records an operation that has had an effect. */
   public static void recordOperation() {
-    var unused = beginOperation();
+    var _ = beginOperation();
   }
 
   /** Records that a repetition would make an operation again. */

@@ -448,7 +448,7 @@ public final class StateKeeper {
   /** After a failure, the final checkpoint has either the intent or its outcome, but never the instance's old state. */
   private boolean unlockAt(Snapshot next) {
     try {
-      var unused = ledger.read(next); // an unreadable record must not replace the intent
+      var _ = ledger.read(next); // an unreadable record must not replace the intent
       if (!setCheckpoint(next)) {
         return false;
       }
@@ -527,7 +527,7 @@ public final class StateKeeper {
   /** Makes a savepoint the final checkpoint: that of a concurrent call may include changes that were rolled back. */
   synchronized void freezeAt(Snapshot savepoint) {
     if (!savepoint.hasSameContent(checkpoint) && setCheckpoint(savepoint)) {
-      var unused = replication.write();
+      var _ = replication.write();
     }
     freeze();
   }
@@ -577,7 +577,7 @@ public final class StateKeeper {
       return true;
     }
     markUsed();
-    var unused = savepoint();
+    var _ = savepoint();
     try {
       StateRules.invoke(requireNonNull(subject), callbacks);
       return true;
@@ -598,7 +598,7 @@ public final class StateKeeper {
 
   private synchronized void closeAfterWrite() {
     if (!(rules.isStateless() && replication.isRestored(checkpoint))) {
-      var unused = replication.write(); // the segment waits for it before a handoff
+      var _ = replication.write(); // the segment waits for it before a handoff
     }
     discard();
   }

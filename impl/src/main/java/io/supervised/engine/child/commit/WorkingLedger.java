@@ -55,6 +55,7 @@ public final class WorkingLedger {
   }
 
   /** The ledger of a record. Blocks if the record refers to a page that this activation has not read or written. */
+  @SuppressWarnings("ReferenceEquality")
   public Ledger read(Snapshot record) {
     Parsed known = lastRead;
     if (known.record.get() != record.bytes()) {
@@ -88,6 +89,7 @@ public final class WorkingLedger {
     refusal = why;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   boolean isRefusal(Throwable thrown) {
     RuntimeException last = refusal;
     return last != null && (thrown == last || thrown.getCause() == last);

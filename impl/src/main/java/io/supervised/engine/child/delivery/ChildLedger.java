@@ -96,7 +96,7 @@ public final class ChildLedger {
 
   /** Moves the older receipts of keys to their pages. Called in the child's turn; may block and throw. */
   public void compactKeys() {
-    var unused = receipts.archive(ReceiptKind.KEY);
+    var _ = receipts.archive(ReceiptKind.KEY);
   }
 
   public ChildReceipts receipts() {
@@ -213,7 +213,7 @@ public final class ChildLedger {
     if (message == null) {
       throw LedgerLog.LOG.noMessage();
     }
-    var unused = values().receivers().find(message);
+    var _ = values().receivers().find(message);
     long time = due.plusMillis(1).minusNanos(1).toEpochMilli(); // rounded up: never early
     PendingMessage reminder = new PendingMessage(
         nextId(),

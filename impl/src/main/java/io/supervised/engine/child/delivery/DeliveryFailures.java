@@ -158,7 +158,7 @@ public final class DeliveryFailures {
       return false;
     }
     try {
-      var unused = node.values(child.bean().type())
+      var _ = node.values(child.bean().type())
           .readMessage(message.payload(), handlers, node.lossGuard(child.bean()));
       return true;
     } catch (RuntimeException | LinkageError unfit) {

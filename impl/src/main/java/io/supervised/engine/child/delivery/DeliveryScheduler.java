@@ -134,7 +134,7 @@ public final class DeliveryScheduler {
             || ledger.isEndDue()
             || needsPaging(ledger))
         && saveQueued.compareAndSet(false, true)) {
-      var unused = MailboxTask.submitSave(child, false, this::save)
+      var _ = MailboxTask.submitSave(child, false, this::save)
           .thenAccept(done -> release(saveQueued, done));
     }
     if (remind && reminderQueued.compareAndSet(false, true)) {
@@ -229,7 +229,7 @@ public final class DeliveryScheduler {
   }
 
   private void later(Runnable task) {
-    var unused = node.threads.trySchedule(task, Backoff.FAILURE.millis());
+    var _ = node.threads.trySchedule(task, Backoff.FAILURE.millis());
   }
 
   /** Gives up the entries of a child that another caller has terminated. Messages remain only for an operator, and get a last attempt. */
@@ -260,8 +260,7 @@ public final class DeliveryScheduler {
           LedgerLog.LOG.remindersDeleted(child.plan().name());
         }
       };
-      var unused =
-          child.plan().state().isTerminated().thenAcceptAsync(giveUp, node.threads.callbacks());
+      var _ = child.plan().state().isTerminated().thenAcceptAsync(giveUp, node.threads.callbacks());
     }
   }
 }

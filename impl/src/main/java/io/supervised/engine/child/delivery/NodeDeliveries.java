@@ -217,7 +217,7 @@ public final class NodeDeliveries {
     return rollout.read(child.plan().name(), child.bean().name(), null, guard -> {
       Object event =
           values(child.bean().type()).readEvent(stored, guard.andThen(lossGuard(child.bean())));
-      var unused = observers.of(event, tags);
+      var _ = observers.of(event, tags);
       return event;
     });
   }

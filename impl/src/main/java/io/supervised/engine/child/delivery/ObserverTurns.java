@@ -89,9 +89,9 @@ public final class ObserverTurns {
 
   private void ask(
       String child, BooleanSupplier wanted, ChildThreads threads, int round, Runnable free) {
-    var unused = otherNodes.apply(child).thenAccept(busy -> {
+    var _ = otherNodes.apply(child).thenAccept(busy -> {
       if (busy && wanted.getAsBoolean()) {
-        var unusedToo = threads.schedule(
+        var _ = threads.schedule(
             () -> ask(child, wanted, threads, round + 1, free), RECHECK.after(round));
       } else {
         free.run();
@@ -132,7 +132,7 @@ public final class ObserverTurns {
     if (previous == null) {
       threads.execute(() -> turn.accept(Optional.empty()));
     } else {
-      var unused = previous.thenAcceptAsync(turn, threads);
+      var _ = previous.thenAcceptAsync(turn, threads);
     }
   }
 }

@@ -106,7 +106,7 @@ final class OutboxRelay {
   private void send(Attempt attempt) {
     long begun = node.clock().millis();
     BooleanSupplier wanted = () -> continues() && child.hasRunPermit();
-    var unused = deliver(attempt.message, wanted).whenComplete((nothing, failure) -> {
+    var _ = deliver(attempt.message, wanted).whenComplete((nothing, failure) -> {
       if (failure != null && !continues()) {
         return;
       }
@@ -234,7 +234,7 @@ final class OutboxRelay {
   }
 
   private void drain(List<PendingMessage> messages, int next) {
-    var unused = deliver(messages.get(next), () -> true).whenComplete((nothing, failure) -> {
+    var _ = deliver(messages.get(next), () -> true).whenComplete((nothing, failure) -> {
       if (failure != null) {
         node.dropped(child.plan().name(), messages.size() - next);
       } else if (next + 1 < messages.size()) {

@@ -86,10 +86,9 @@ record ReminderRun(
       node.attemptStarted(child.bean(), entry);
       Object result = invoke(entry);
       if (result instanceof HeldReply committed) {
-        var unused =
-            committed.whenComplete((value, unconfirmed) -> done.accept(unconfirmed == null));
+        var _ = committed.whenComplete((value, unconfirmed) -> done.accept(unconfirmed == null));
       } else if (result instanceof CompletionStage<?> stage) { // completes within the turn
-        var unused = stage.whenComplete((value, failure) -> ended(failure));
+        var _ = stage.whenComplete((value, failure) -> ended(failure));
       } else {
         done.accept(true);
       }
@@ -146,7 +145,7 @@ record ReminderRun(
     }
     Attempts next = ledger.failures().of(entry, failure);
     long now = now();
-    var unused = child
+    var _ = child
         .requireKeeper()
         .amend(current ->
             current.with(backlog -> backlog.update(entry, present -> present.failed(next, now))))

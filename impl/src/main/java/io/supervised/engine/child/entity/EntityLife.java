@@ -291,8 +291,7 @@ public final class EntityLife {
 
   /** As {@link #commitTermination}, for an entity that has expired. The holder repeats it until it has committed. */
   public void expire() {
-    var unused =
-        MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(true));
+    var _ = MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(true));
   }
 
   // ---- succession
@@ -360,7 +359,7 @@ public final class EntityLife {
         && !child.isStoreRefusing()) {
       Snapshot next = child.ledger().ofSuccessor(ledger).replaceIn(last.emptied());
       if (!CreatingMethods.existIn(child.bean().type())) {
-        var unused = new StateOperations(child, keeper).replace(last, next);
+        var _ = new StateOperations(child, keeper).replace(last, next);
       } else if (child.replicatedLedger().terminating() && !keeper.isFrozen() && !mayBeInUnit()) {
         // A successor that is not created yet could not deliver a decision.
         keeper.discard();

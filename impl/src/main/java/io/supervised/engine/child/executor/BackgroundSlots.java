@@ -120,7 +120,7 @@ public final class BackgroundSlots {
   public void observe(CompletionStage<?> write) {
     if (pacing && timing.compareAndSet(false, true)) {
       ticksOfWrite.set(0);
-      var unused = write.whenComplete((outcome, failure) -> timing.set(false));
+      var _ = write.whenComplete((outcome, failure) -> timing.set(false));
     }
   }
 

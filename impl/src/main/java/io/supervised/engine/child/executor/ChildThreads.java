@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * callbacks, a sender thread for each lagging process, and a thread for each work loop. If the server provides managed threads, user code
  * runs on those. A simulation overrides the executors and the timer.
  */
+@SuppressWarnings("this-escape") // the pools call these methods only for later tasks
 public class ChildThreads implements AutoCloseable {
 
   static final int POOL_SIZE = 64;
@@ -47,7 +48,7 @@ public class ChildThreads implements AutoCloseable {
   private final StartQueue startQueue;
   private final BackgroundSlots background =
       new BackgroundSlots(MAX_CALLS * 4 / 5, this::callBack, (millis, task) -> {
-        var unused = trySchedule(task, millis);
+        var _ = trySchedule(task, millis);
       });
   private final ClassLoader loader;
   private final Optional<ChildExecutors> managedExecutors;
@@ -92,7 +93,7 @@ public class ChildThreads implements AutoCloseable {
     int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     this.starts = new ElasticPool(spares, pool, timer);
     this.startQueue = new StartQueue(2 * spares, this::execute, (millis, task) -> {
-      var unused = schedule(task, millis);
+      var _ = schedule(task, millis);
     });
     this.internalCallbacks = new ElasticPool(spares, forInternalCallbacks, timer);
     this.calls = new ElasticPool(

@@ -98,8 +98,7 @@ final class ElasticPool implements Executor {
   private boolean scheduleFlush() {
     try {
       if (!flushScheduled.get() && flushScheduled.compareAndSet(false, true)) {
-        var unused =
-            timer.schedule(this::flushOverdue, MAX_FLUSH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.schedule(this::flushOverdue, MAX_FLUSH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
       }
       return true;
     } catch (RejectedExecutionException stopping) {
@@ -161,7 +160,7 @@ final class ElasticPool implements Executor {
   private void scheduleRetry() {
     if (!closed && retryScheduled.compareAndSet(false, true)) {
       try {
-        var unused = timer.schedule(this::retry, Backoff.BUSY.millis(), TimeUnit.MILLISECONDS);
+        var _ = timer.schedule(this::retry, Backoff.BUSY.millis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException stopping) {
         ChildLog.LOG.trace("a stopping node requests no more threads", stopping);
       }

@@ -183,7 +183,7 @@ final class ServerThreads implements AutoCloseable {
 
   private void schedule(Runnable task, long millis) {
     try {
-      var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException ended) {
       ChildLog.LOG.trace("managed executor not checked: the node has stopped", ended);
     }

@@ -162,7 +162,7 @@ public final class StartQueue {
 
   /** A thread that reads a socket is runnable, but in native code. The JVM tells nothing about a virtual thread of a managed executor. */
   private static boolean waits(Thread thread) {
-    ThreadInfo info = THREADS.getThreadInfo(thread.getId());
+    ThreadInfo info = THREADS.getThreadInfo(thread.threadId());
     return info == null
         || info.isInNative()
         || info.getThreadState() == Thread.State.WAITING

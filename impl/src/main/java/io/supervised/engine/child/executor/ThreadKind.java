@@ -1,8 +1,6 @@
 package io.supervised.engine.child.executor;
 
 import io.supervised.engine.base.thread.DaemonThreads;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
@@ -15,21 +13,17 @@ import java.util.stream.Stream;
 public enum ThreadKind {
 
   /**
-   * Platform threads. Work loops beyond {@link #PLATFORM_LOOPS} get virtual threads from Java 24 on, where a monitor does not pin them to
-   * their carrier, if the application's class loader and its parents are parallel capable.
+   * Platform threads. Work loops beyond {@link #PLATFORM_LOOPS} get virtual threads if the application's class loader and its
+   * parents are parallel capable.
    */
   AUTO,
 
   PLATFORM,
 
-  /** From Java 21 on. */
   VIRTUAL;
 
   /** Nothing else bounds the number of loops, whereas that of calls has a limit. */
   static final int PLATFORM_LOOPS = 200;
-
-  private static final int NO_PINNING = 24;
-  private static final int VIRTUAL_SINCE = 21;
 
   /** Creates an unstarted thread. */
   @FunctionalInterface
@@ -41,21 +35,18 @@ public enum ThreadKind {
   /** The threads for calls, for work loops, and for all other work. */
   public record Makers(ThreadMaker calls, ThreadMaker loops, ThreadMaker others) {}
 
-  /** Whether this JVM has such threads. */
-  public boolean isAvailable() {
-    return this != VIRTUAL || Runtime.version().feature() >= VIRTUAL_SINCE;
-  }
-
   /** Returns factories of threads with the application's class loader. */
   Makers makers(ClassLoader loader) {
     ThreadMaker platform = maker(Thread::new, loader);
-    if (this == VIRTUAL && isAvailable()) {
-      ThreadMaker virtual = maker(virtual(), loader);
+    if (this == VIRTUAL) {
+      ThreadMaker virtual = maker(Thread.ofVirtual().factory(), loader);
       return new Makers(virtual, virtual, platform);
     }
     return new Makers(
         platform,
-        hasFurtherVirtualLoops(loader) ? firstOf(platform, maker(virtual(), loader)) : platform,
+        hasFurtherVirtualLoops(loader)
+            ? firstOf(platform, maker(Thread.ofVirtual().factory(), loader))
+            : platform,
         platform);
   }
 
@@ -74,7 +65,6 @@ public enum ThreadKind {
    */
   private boolean hasFurtherVirtualLoops(ClassLoader loader) {
     return this == AUTO
-        && Runtime.version().feature() >= NO_PINNING
         && Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent)
             .allMatch(ClassLoader::isRegisteredAsParallelCapable);
   }
@@ -100,19 +90,5 @@ public enum ThreadKind {
       thread.setContextClassLoader(loader);
       return thread;
     };
-  }
-
-  /** Uses reflection, because the byte code is for Java 17. */
-  private static ThreadFactory virtual() {
-    try {
-      Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-      Method factory = Class.forName("java.lang.Thread$Builder").getMethod("factory");
-      return (ThreadFactory) factory.invoke(builder);
-    } catch (NoSuchMethodException
-        | ClassNotFoundException
-        | IllegalAccessException
-        | InvocationTargetException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

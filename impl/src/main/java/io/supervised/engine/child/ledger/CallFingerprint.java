@@ -107,16 +107,16 @@ class CallFingerprint {
 
   private String text(@Nullable Object wrapped) {
     Object value = unwrap(wrapped);
-    if (value instanceof TreeNode node) {
-      return String.valueOf(texts.get(node));
-    } else if (value instanceof String string) {
-      return string.length() + ":" + string;
-    } else if (value instanceof Double || value instanceof Float) {
-      return Double.toHexString(((Number) value).doubleValue()); // toString differs between JDKs
-    }
-    return value instanceof byte[] bytes
-        ? "x" + HexFormat.of().formatHex(bytes)
-        : String.valueOf(value);
+    return switch (value) {
+      case TreeNode node -> String.valueOf(texts.get(node));
+      case String string -> string.length() + ":" + string;
+      case Double number -> Double.toHexString(number); // toString differs between JDKs
+      case Float number -> Double.toHexString(number.doubleValue());
+      case null, default ->
+        value instanceof byte[] bytes
+            ? "x" + HexFormat.of().formatHex(bytes)
+            : String.valueOf(value);
+    };
   }
 
   private String content(TreeNode node) {

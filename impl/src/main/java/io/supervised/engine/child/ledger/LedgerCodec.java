@@ -164,7 +164,7 @@ final class LedgerCodec {
   static Ledger read(byte[] section, LongFunction<BacklogPage> pages) {
     WireInput in = new WireInput(section);
     try {
-      var unused = PendingWork.read(in);
+      var _ = PendingWork.read(in);
       int format = in.readUnsignedByte();
       if (format < FORMAT_1 || format > FORMAT_6) {
         throw new StreamCorruptedException("ledger format " + format);

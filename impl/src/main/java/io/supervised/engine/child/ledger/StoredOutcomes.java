@@ -99,7 +99,7 @@ public record StoredOutcomes(StoredValues values, Codec codec) {
       if (tag(receipt) == RESULT) {
         values.checkResult(content(receipt));
       } else if (tag(receipt) == THROWN) {
-        var unused = thrown(receipt, "");
+        var _ = thrown(receipt, "");
       }
     }
   }

@@ -174,7 +174,7 @@ public final class StoredValues {
   private Optional<Integer> differenceCount(byte[] stored, DeclaredType type) {
     try {
       TreeBinder binder = new TreeBinder(schema, serialization, false);
-      var unused = binder.bind(StateDocument.read(stored).root(), ROOT, List.of(type));
+      var _ = binder.bind(StateDocument.read(stored).root(), ROOT, List.of(type));
       return Optional.of(binder.guessedClasses().size()
           + binder.unknownFields().size()
           + binder.missingFields().size());

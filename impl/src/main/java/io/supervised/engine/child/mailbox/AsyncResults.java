@@ -29,7 +29,7 @@ public final class AsyncResults {
       return;
     }
     register(result);
-    var unused = result.whenComplete((value, thrown) -> unregister(result));
+    var _ = result.whenComplete((value, thrown) -> unregister(result));
   }
 
   private synchronized void register(CompletionStage<?> result) {

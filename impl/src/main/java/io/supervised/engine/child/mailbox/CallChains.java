@@ -116,6 +116,7 @@ public final class CallChains {
   }
 
   /** Whether the child's code only propagates the exception of its call to another child. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean isPropagating(Throwable thrown) {
     return propagating.get() == thrown;
   }

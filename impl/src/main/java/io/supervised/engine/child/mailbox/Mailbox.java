@@ -111,6 +111,7 @@ public final class Mailbox {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void append(Delivery delivery) {
     if (waiting == NEVER_USED) {
       waiting = new ArrayDeque<>(1);
@@ -119,6 +120,7 @@ public final class Mailbox {
     waiting.add(delivery);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean defer(Delivery delivery) {
     if (deferred == NEVER_USED) {
       deferred = new ArrayDeque<>(1);
@@ -474,6 +476,7 @@ public final class Mailbox {
   }
 
   /** Keeps background work until {@link #takeAside}, while calls pass it; false if the mailbox is closed. */
+  @SuppressWarnings("ReferenceEquality")
   public synchronized boolean setAside(Delivery work) {
     if (aside == NEVER_USED) {
       aside = new ArrayDeque<>(1);

@@ -34,6 +34,7 @@ public record OwnInstance(StateOwner owner, @Nullable Object snapshot) {
   }
 
   /** Whether an instance is its own snapshot, so that its fields are the state. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean isSnapshot(Object instance) {
     return instance == snapshot && instance == owner.target();
   }
@@ -42,6 +43,7 @@ public record OwnInstance(StateOwner owner, @Nullable Object snapshot) {
    * Whether an instance is stored under {@link #NAME}. One with its own hash code is not: a restore fills sets and maps before it sets the
    * fields on which that hash code may depend.
    */
+  @SuppressWarnings("ReferenceEquality")
   public boolean isMarked(Object instance) {
     return instance == owner.target() && !overridesHashCode(instance.getClass());
   }

@@ -63,7 +63,7 @@ final class StateEncoder {
   private static boolean fitsSerialized(
       @Nullable Object[] values, StateSerialization serialization) {
     try {
-      var unused = serialization.codec().encode(values, STATE);
+      var _ = serialization.codec().encode(values, STATE);
       return true;
     } catch (SerializationException tooLargeOrUnsupported) {
       return false;

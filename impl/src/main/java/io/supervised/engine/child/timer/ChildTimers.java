@@ -159,7 +159,7 @@ public final class ChildTimers {
   /** Saves the state periodically. */
   public void saveEvery(Duration period, StateKeeper keeper) {
     Work save = instance -> {
-      var unused = keeper.save();
+      var _ = keeper.save();
     };
     new TimerEntry(save, period, Source.ENGINE).scheduleAfter(period);
   }

@@ -51,7 +51,7 @@ final class CronTimer implements Delivery {
     Map<String, Instant> ticks = child.plan().ticks().get();
     Instant last = method.lastTick(ticks, deployed).orElse(null);
     if (last == null) {
-      var unused = child.recordTick(method.tickKey(), now); // from here on ticks can be missed
+      var _ = child.recordTick(method.tickKey(), now); // from here on ticks can be missed
       return now;
     }
     Instant waited = ticks.getOrDefault(method.waitingKey(), last);
@@ -63,7 +63,7 @@ final class CronTimer implements Delivery {
   /** Records that a tick has fallen due while the child was running, so that the next activation does not drop it as missed. */
   private void recordWaitingTick() {
     if (method.missed() == Missed.SKIP && isDue()) {
-      var unused = child.recordTick(method.waitingKey(), clock.instant());
+      var _ = child.recordTick(method.waitingKey(), clock.instant());
     }
   }
 
@@ -100,7 +100,7 @@ final class CronTimer implements Delivery {
     Instant now = clock.instant();
     if (!CronMethod.isPlausibleTick(lastTick, now)) {
       ChildLog.LOG.clockWasAhead(method.name(), child.plan().name(), lastTick, now);
-      var unused = child.recordTick(method.tickKey(), now);
+      var _ = child.recordTick(method.tickKey(), now);
       lastTick = now;
     }
     // Resuming a paused method records a tick, which drops one that still waits for its turn.

@@ -12,7 +12,7 @@ import java.util.Optional;
 record OwedRun(HostedChild child, String method) {
 
   void record(Instant now) {
-    var unused = child.recordTick(dueKey(), now);
+    var _ = child.recordTick(dueKey(), now);
   }
 
   boolean exists() {
@@ -22,7 +22,7 @@ record OwedRun(HostedChild child, String method) {
   /** Repeats the recorded time, so that the clocks of the nodes need not agree. */
   void settle() {
     since().ifPresent(due -> {
-      var unused = child.recordTick(begunKey(), due);
+      var _ = child.recordTick(begunKey(), due);
     });
   }
 

@@ -148,7 +148,7 @@ public final class ScheduledJobs {
   private void replicate(HostedChild child, Method method, JobRun run) {
     if (monitored.getAsBoolean()
         && child.bean().crons().stream().anyMatch(cron -> cron.method().equals(method))) {
-      var unused = child.recordTick(run.tickKey(method.getName()), run.started());
+      var _ = child.recordTick(run.tickKey(method.getName()), run.started());
     }
   }
 

@@ -15,6 +15,7 @@ import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
     }
     answer.put(ProofRound.NODE, name);
     answer.put(ProofRound.PASSED, String.valueOf(passed));
-    return answer;
+    return Collections.unmodifiableMap(answer);
   }
 
   private String lookFor(String mark, SharedDatabase database) {

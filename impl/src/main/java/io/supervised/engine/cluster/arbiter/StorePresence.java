@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -125,7 +124,7 @@ public final class StorePresence implements AutoCloseable {
   private synchronized boolean register(Usage usage, Set<UUID> others) {
     seen = table.replace(usage, withSelf(others), START_LIMIT);
     if (seen != null) {
-      Future<?> unused = beats.scheduleWithFixedDelay(
+      var _ = beats.scheduleWithFixedDelay(
           this::beat, BEAT.toMillis(), BEAT.toMillis(), TimeUnit.MILLISECONDS);
     }
     return seen != null;

@@ -37,7 +37,7 @@ final class MergeWaits {
         membership.getProtocolStack().<MFC>findProtocol(MFC.class).unblock();
       };
       refill.run();
-      var unused = membership
+      var _ = membership
           .getTransport()
           .getTimer()
           .schedule(refill, REPEAT_MILLIS, TimeUnit.MILLISECONDS);

@@ -111,7 +111,7 @@ public final class ConflictResolutionRetrier {
         long begun = System.nanoTime();
         Set<Object> differing = ConcurrentHashMap.newKeySet();
         policy().onConflict(differing::add);
-        var unused = CompletableFuture.completedStage(topology)
+        var _ = CompletableFuture.completedStage(topology)
             .thenCompose(merged -> conflicts.resolveConflicts(merged, preferred)) // may also throw
             .whenComplete((nothing, failure) -> onAttemptEnded(view, begun, differing, failure));
       }
@@ -170,7 +170,7 @@ public final class ConflictResolutionRetrier {
     }
 
     void schedule(long delayMillis) {
-      var unused = ComponentRegistry.componentOf(cache, BlockingManager.class)
+      var _ = ComponentRegistry.componentOf(cache, BlockingManager.class)
           .scheduleRunBlocking(this::attempt, delayMillis, TimeUnit.MILLISECONDS, "merge");
     }
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.core.replica.RejoinRule;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -133,7 +134,7 @@ public final class MergeStrategy extends PreferAvailabilityStrategy {
         return Set.of();
       }
     }
-    return returning;
+    return Collections.unmodifiableSet(returning);
   }
 
   private static boolean isMember(Address node, CacheStatusResponse status) {

@@ -24,7 +24,7 @@ import org.infinispan.factories.threads.DefaultThreadFactory;
 import org.jboss.threads.EnhancedQueueExecutor;
 
 /**
- * Gives a cache manager the pools of platform threads that it has on Java 17. From Java 21 on, Infinispan runs all its tasks and timeouts on
+ * Gives a cache manager pools of platform threads. By default, Infinispan runs all its tasks and timeouts on
  * virtual threads. They share their carriers with the application, so they wait for its computations, and for the threads that a class loader
  * has pinned. Infinispan's own switch applies to the whole JVM.
  *

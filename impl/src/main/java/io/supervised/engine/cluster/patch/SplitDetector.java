@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.cluster.peer.NodePorts;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -111,6 +110,6 @@ public final class SplitDetector extends MERGE3 {
         step.run();
       }
     };
-    Future<?> unused = timer.schedule(guarded, delayMillis, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(guarded, delayMillis, TimeUnit.MILLISECONDS);
   }
 }

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.patch;
 
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.infinispan.AdvancedCache;
 import org.infinispan.remoting.transport.Transport;
@@ -28,7 +27,7 @@ public final class StalledTopologyMonitor implements Runnable {
 
   /** Watches until the channel closes. */
   public static void watch(AdvancedCache<?, ?> cache, GridMembership membership) {
-    Future<?> unused = membership
+    var _ = membership
         .getTransport()
         .getTimer()
         .scheduleWithFixedDelay(

@@ -24,7 +24,7 @@ public final class UnicastCredits extends UFC {
     }
     Credit credit = sent.get(message.getDest());
     if (credit != null) {
-      var unused = credit.decrementIfEnoughCredits(message, length, 0);
+      var _ = credit.decrementIfEnoughCredits(message, length, 0);
     }
     return down_prot.down(message);
   }

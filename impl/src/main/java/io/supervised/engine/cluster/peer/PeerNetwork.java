@@ -119,7 +119,7 @@ public final class PeerNetwork implements AutoCloseable {
     checkPeersIn(options.searchMillis());
     if (options.learnsAddresses()) {
       dial(this::lookUp);
-      Future<?> unused = scheduler.scheduleWithFixedDelay(
+      var _ = scheduler.scheduleWithFixedDelay(
           () -> dial(this::lookUp), LOOK_UP_MILLIS, LOOK_UP_MILLIS, TimeUnit.MILLISECONDS);
     }
   }

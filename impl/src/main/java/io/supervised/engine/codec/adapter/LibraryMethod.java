@@ -12,7 +12,7 @@ record LibraryMethod(Method method) {
 
   static LibraryMethod of(Class<?> owner, String name, Class<?>... parameters) {
     Method method = Reflection.unchecked(() -> owner.getMethod(name, parameters));
-    var unused = method.trySetAccessible(); // otherwise the call reports the access error
+    var _ = method.trySetAccessible(); // otherwise the call reports the access error
     return new LibraryMethod(method);
   }
 

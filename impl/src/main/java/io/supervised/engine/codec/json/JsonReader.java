@@ -103,7 +103,7 @@ public final class JsonReader {
         mark == null && shown.mark() != null ? new ReplacedTypes(shown.secretNames()) : null;
     TreeNode root = object(document, shown.root().type());
     for (Object definition : as(List.class, document.getOrDefault(OBJECTS, List.of()), OBJECTS)) {
-      var unused = value(definition, null);
+      var _ = value(definition, null);
     }
     byId.forEach((id, node) -> {
       if (node.shape().equals(UNDEFINED)) {

@@ -269,18 +269,19 @@ public final class JsonWriter {
 
   private Shown value(@Nullable Object value, Place place) {
     Shown shown;
-    if (value instanceof TreeNode node && isOpaque(node)) {
-      shown = opaque(node, place);
-    } else if (value instanceof TreeNode node
-        && (node.isShared() || (place.depth() > MAX_DEPTH && StoredScalars.scalar(node) == null))) {
-      shown = new Shown(identified(node, place));
-    } else if (value instanceof String text && isRepeatedTooOften(text)) {
-      shown = hide("serialized:" + place.path() + " String", new Hidden(text, null));
-    } else if (value == null) {
-      boolean optional = WrapperType.forClass(place.type().raw()) != null;
-      shown = new Shown(null, optional ? Map.of(CLASS, NULL) : Map.of());
-    } else {
-      shown = content(value, place);
+    switch (value) {
+      case TreeNode node when isOpaque(node) -> shown = opaque(node, place);
+      case TreeNode node
+      when (node.isShared() || (place.depth() > MAX_DEPTH && StoredScalars.scalar(node) == null)) ->
+        shown = new Shown(identified(node, place));
+      case String text
+      when isRepeatedTooOften(text) ->
+        shown = hide("serialized:" + place.path() + " String", new Hidden(text, null));
+      case null -> {
+        boolean optional = WrapperType.forClass(place.type().raw()) != null;
+        shown = new Shown(null, optional ? Map.of(CLASS, NULL) : Map.of());
+      }
+      default -> shown = content(value, place);
     }
     described |= !shown.type().isEmpty();
     return shown;

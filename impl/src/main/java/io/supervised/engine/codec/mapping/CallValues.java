@@ -59,6 +59,7 @@ public final class CallValues implements FieldFormat {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public @Nullable Object[] flatten(@Nullable Object[] values, boolean local, SizeEstimate sizes) {
     long limit = Math.min(serialization.maxBytes() / 4, local ? NOT_FLAT : MAX_FLAT_BYTES);
     long size = VALUE_BYTES;
@@ -157,7 +158,7 @@ public final class CallValues implements FieldFormat {
     } catch (LimitExceededException exceeded) {
       // Java serialization is shorter for some values, and must then accept them as before.
       try {
-        var unused = serialization.codec().encode(values, names.get(0));
+        var _ = serialization.codec().encode(values, names.get(0));
       } catch (SerializationException refused) {
         if (!StateSerialization.isTooLarge(refused)) {
           throw serialization.tooLarge(requireNonNull(values[0]).getClass(), names.get(0));

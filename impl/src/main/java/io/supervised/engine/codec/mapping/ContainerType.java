@@ -151,6 +151,7 @@ public record ContainerType(
     List.of(samples).forEach(sample -> types.put(sample.getClass(), this));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public static @Nullable ContainerType of(Object object) {
     ContainerType type =
         BY_CLASS.get(object instanceof EnumSet ? EnumSet.class : object.getClass());

@@ -63,7 +63,7 @@ final class FieldMatch {
     }
     order = IntStream.range(0, targets.length)
         .boxed()
-        .sorted(Comparator.comparing(at -> targets[at] < 0 ? Integer.MAX_VALUE : targets[at]))
+        .sorted(Comparator.comparingInt(at -> targets[at] < 0 ? Integer.MAX_VALUE : targets[at]))
         .mapToInt(at -> at)
         .toArray();
     Set<String> taken = local.fields().stream().map(Name::current).collect(Collectors.toSet());
@@ -111,7 +111,7 @@ final class FieldMatch {
     List<Name> fields = shape.fields();
     return IntStream.range(0, fields.size())
         .boxed()
-        .sorted(Comparator.comparing(at -> fields.get(at).current().length()))
+        .sorted(Comparator.comparingInt(at -> fields.get(at).current().length()))
         .collect(Collectors.groupingBy(at -> declared(fields.get(at)).current()));
   }
 

@@ -87,6 +87,7 @@ final class FrameBinder {
   }
 
   /** Otherwise a {@code Map<Long, ?>} could have {@code Integer} keys, which no lookup finds. */
+  @SuppressWarnings("ReferenceEquality")
   private void checkTypeArguments(Typed root, FieldPath path) {
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     Deque<Typed> pending = new ArrayDeque<>(List.of(root));

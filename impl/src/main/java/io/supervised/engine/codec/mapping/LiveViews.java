@@ -71,6 +71,7 @@ final class LiveViews {
             && !WHOLE_SET_ITERATORS.contains(set.iterator().getClass()));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   boolean isLive(Object view) {
     if (ofMaps.contains(view)) {
       return true;
@@ -102,6 +103,7 @@ final class LiveViews {
   }
 
   /** A sublist has no exact test that leaves it unchanged, so it counts as a view of any list that has the very same run of elements. */
+  @SuppressWarnings("ReferenceEquality")
   private boolean mayBeSublist(List<?> view) {
     String name = view.getClass().getName();
     if (view.isEmpty() // the first change of its list would invalidate it
@@ -130,6 +132,7 @@ final class LiveViews {
                 == viewClass.contains(".CopyOnWriteArrayList$"));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean contains(Object[] elements, Object[] run, boolean reversed) {
     return IntStream.rangeClosed(0, elements.length - run.length)
         .anyMatch(start -> IntStream.range(0, run.length)

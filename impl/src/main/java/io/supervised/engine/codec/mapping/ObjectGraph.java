@@ -58,6 +58,7 @@ final class ObjectGraph {
   }
 
   /** Records that an object is part of the serial form of {@code owner}. */
+  @SuppressWarnings("ReferenceEquality")
   void serialized(Object inner, Object owner, FieldPath path) {
     if (CollectionViews.isView(inner)) {
       view(inner, path);
@@ -111,6 +112,7 @@ final class ObjectGraph {
   }
 
   /** Describes a mutable object that is both inside and outside a serial form, and would be restored twice; null if there is none. */
+  @SuppressWarnings("ReferenceEquality")
   @Nullable
   String sharedWithSerialForm() {
     for (Object inner : serializedIn.keySet()) {

@@ -60,6 +60,7 @@ final class RestoreCheck {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean isImmutable(@Nullable Object value, int depth) {
     if (value == null || ValueType.isImmutable(value)) {
       return true;

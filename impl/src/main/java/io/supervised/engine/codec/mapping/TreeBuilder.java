@@ -286,7 +286,7 @@ public final class TreeBuilder {
   }
 
   private TreeNode container(Object container, ContainerType type, FieldPath path) {
-    var unused = count(ContainerType.size(container));
+    var _ = count(ContainerType.size(container));
     List<@Nullable Object> values = ContainerType.elements(container);
     check.keys(container, values);
     if (!type.shape().fields().isEmpty()) {
@@ -317,7 +317,7 @@ public final class TreeBuilder {
     }
     byte[] bytes = serialization.encode(
         object, path.toString(), inner -> graph().serialized(inner, object, path));
-    var unused = count(bytes.length);
+    var _ = count(bytes.length);
     Shape shape = schema.model(object.getClass()).serializedShape();
     return graph().add(object, new TreeNode(shape, frame(bytes), 0));
   }

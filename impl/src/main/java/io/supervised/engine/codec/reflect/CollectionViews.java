@@ -41,17 +41,13 @@ public final class CollectionViews {
 
   /** A collection of the same kind, order and content. */
   public static Object plainCopy(Object view) {
-    if (view instanceof SortedSet<?> set) {
-      return new TreeSet<>(set);
-    } else if (view instanceof Set<?> set) {
-      return new LinkedHashSet<>(set);
-    } else if (view instanceof Collection<?> collection) {
-      return new ArrayList<>(collection);
-    } else if (view instanceof SortedMap<?, ?> map) {
-      return new TreeMap<>(map);
-    } else if (view instanceof Map<?, ?> map) {
-      return new LinkedHashMap<>(map);
-    }
-    return new SimpleImmutableEntry<>((Map.Entry<?, ?>) view);
+    return switch (view) {
+      case SortedSet<?> set -> new TreeSet<>(set);
+      case Set<?> set -> new LinkedHashSet<>(set);
+      case Collection<?> collection -> new ArrayList<>(collection);
+      case SortedMap<?, ?> map -> new TreeMap<>(map);
+      case Map<?, ?> map -> new LinkedHashMap<>(map);
+      default -> new SimpleImmutableEntry<>((Map.Entry<?, ?>) view);
+    };
   }
 }

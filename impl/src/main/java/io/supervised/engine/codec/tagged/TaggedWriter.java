@@ -41,26 +41,22 @@ public final class TaggedWriter {
 
   /** Writes a value that has a short form. */
   public void value(@Nullable Object value) throws IOException {
-    if (value == null) {
-      tag(Tag.NULL);
-    } else if (value instanceof String text) {
-      text(text);
-    } else if (value instanceof Number number) {
-      number(number);
-    } else if (value instanceof Boolean flag) {
-      tag(flag ? Tag.TRUE : Tag.FALSE);
-    } else if (value instanceof Character character) {
-      tag(Tag.CHAR).writeChar(character);
-    } else if (value instanceof UUID uuid) {
-      tag(Tag.UUID).writeLong(uuid.getMostSignificantBits());
-      out.writeLong(uuid.getLeastSignificantBits());
-    } else if (value instanceof Instant instant) {
-      seconds(Tag.INSTANT, instant.getEpochSecond(), instant.getNano());
-    } else if (value instanceof Duration duration) {
-      seconds(Tag.DURATION, duration.getSeconds(), duration.getNano());
-    } else {
-      tag(Tag.OPTIONAL);
-      value(((Optional<?>) value).orElse(null));
+    switch (value) {
+      case String text -> text(text);
+      case Number number -> number(number);
+      case Boolean flag -> tag(flag ? Tag.TRUE : Tag.FALSE);
+      case Character character -> tag(Tag.CHAR).writeChar(character);
+      case UUID uuid -> {
+        tag(Tag.UUID).writeLong(uuid.getMostSignificantBits());
+        out.writeLong(uuid.getLeastSignificantBits());
+      }
+      case Instant instant -> seconds(Tag.INSTANT, instant.getEpochSecond(), instant.getNano());
+      case Duration duration -> seconds(Tag.DURATION, duration.getSeconds(), duration.getNano());
+      case null -> tag(Tag.NULL);
+      default -> {
+        tag(Tag.OPTIONAL);
+        value(((Optional<?>) value).orElse(null));
+      }
     }
   }
 
@@ -121,18 +117,13 @@ public final class TaggedWriter {
   }
 
   private void number(Number number) throws IOException {
-    if (number instanceof Integer value) {
-      tag(Tag.INT).writeInt(value);
-    } else if (number instanceof Long value) {
-      tag(Tag.LONG).writeLong(value);
-    } else if (number instanceof Double value) {
-      tag(Tag.DOUBLE).writeDouble(value);
-    } else if (number instanceof Float value) {
-      tag(Tag.FLOAT).writeFloat(value);
-    } else if (number instanceof Short value) {
-      tag(Tag.SHORT).writeShort(value);
-    } else {
-      tag(Tag.BYTE).writeByte(number.byteValue());
+    switch (number) {
+      case Integer value -> tag(Tag.INT).writeInt(value);
+      case Long value -> tag(Tag.LONG).writeLong(value);
+      case Double value -> tag(Tag.DOUBLE).writeDouble(value);
+      case Float value -> tag(Tag.FLOAT).writeFloat(value);
+      case Short value -> tag(Tag.SHORT).writeShort(value);
+      default -> tag(Tag.BYTE).writeByte(number.byteValue());
     }
   }
 

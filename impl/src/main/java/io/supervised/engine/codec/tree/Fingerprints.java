@@ -18,22 +18,25 @@ public final class Fingerprints {
   }
 
   private static long of(@Nullable Object value, int levels, int depth) {
-    if (value instanceof TreeNode node) {
-      int left = node.isShared() ? levels - 1 : levels;
-      return left < 0 || depth > StateDocument.MAX_DEPTH ? 0 : ofNode(node, left, depth + 1);
-    } else if (value instanceof String text) {
-      long hash = 1;
-      for (int at = 0; at < text.length(); at++) {
-        hash = mix(hash + text.charAt(at));
+    return switch (value) {
+      case TreeNode node -> {
+        int left = node.isShared() ? levels - 1 : levels;
+        yield left < 0 || depth > StateDocument.MAX_DEPTH ? 0 : ofNode(node, left, depth + 1);
       }
-      return hash;
-    } else if (value instanceof Integer || value instanceof Long) {
-      return ((Number) value).longValue();
-    } else if (value instanceof Number number) {
-      return Double.doubleToLongBits(number.doubleValue());
-    }
-    return mix(
-        1L + (value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value)));
+      case String text -> {
+        long hash = 1;
+        for (int at = 0; at < text.length(); at++) {
+          hash = mix(hash + text.charAt(at));
+        }
+        yield hash;
+      }
+      case Integer number -> number;
+      case Long number -> number;
+      case Number number -> Double.doubleToLongBits(number.doubleValue());
+      case null, default ->
+        mix(1L
+            + (value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value)));
+    };
   }
 
   private static long ofNode(TreeNode node, int levels, int depth) {

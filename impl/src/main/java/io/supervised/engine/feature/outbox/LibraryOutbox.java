@@ -76,6 +76,15 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
 
   @Override
   public void send(Map<String, byte[]> messages, @Nullable String lane) {
+    send(messages, lane, false);
+  }
+
+  @Override
+  public void sendFirst(Map<String, byte[]> messages) {
+    send(messages, null, true);
+  }
+
+  private void send(Map<String, byte[]> messages, @Nullable String lane, boolean ahead) {
     if (messages.isEmpty()) {
       return;
     }
@@ -92,6 +101,7 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
     outbox.sender.send(
         transaction,
         lane == null ? null : keyOf(lane),
+        ahead,
         messages.entrySet().stream()
             .map(each -> new OutboxMessage(receiver, each.getKey(), context, each.getValue()))
             .toList());
@@ -157,7 +167,7 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
     List<String> context = host.callContext(subject);
     CompletableFuture<V> result = new CompletableFuture<>();
     Runnable afterHandoff = () -> {
-      var unused = outbox
+      var _ = outbox
           .handoffs
           .request(keyOf(subject))
           .whenCompleteAsync(
@@ -185,7 +195,7 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
   private static <V extends @Nullable Object> void follow(
       CompletionStage<V> wait, CompletableFuture<V> result, @Nullable Runnable ifMissing) {
     CompletableFuture<V> source = wait.toCompletableFuture();
-    var unused = source.whenComplete((value, failed) -> {
+    var _ = source.whenComplete((value, failed) -> {
       if (failed == null) {
         result.complete(value);
       } else if (ifMissing != null
@@ -195,7 +205,7 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
         result.completeExceptionally(failed);
       }
     });
-    var unusedToo = result.whenComplete((value, cancelled) -> source.cancel(false));
+    var _ = result.whenComplete((value, cancelled) -> source.cancel(false));
   }
 
   private String keyOf(String subject) {

@@ -2,6 +2,7 @@ package io.supervised.engine.feature.outbox;
 
 import io.supervised.engine.registry.store.backend.OutboxRows;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -30,7 +31,11 @@ final class MemoryRows implements OutboxRows {
 
   @Override
   public synchronized Page read(String subject) {
-    return new Page(List.copyOf(subjects.getOrDefault(subject, List.of())), false);
+    return new Page(
+        subjects.getOrDefault(subject, List.of()).stream()
+            .sorted(Comparator.comparing(Row::id))
+            .toList(),
+        false);
   }
 
   @Override

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,7 +29,7 @@ final class OutboxSender {
   private final Runnable sweepSoon;
   private final Supplier<String> incarnation;
 
-  /** The time in the last id, in microseconds. It always rises, so that ids keep the order of sending. */
+  /** The time in the last id, in microseconds. It always rises, so that ids keep the order of sending, and it is even, so that a row can be put ahead of another. */
   private final AtomicLong lastTime = new AtomicLong();
 
   OutboxSender(
@@ -47,15 +46,27 @@ final class OutboxSender {
   }
 
   /** The transaction must not have ended. One that is marked for rollback writes nothing, because a server gives it no connection. */
-  void send(CallerTransaction transaction, @Nullable String lane, List<OutboxMessage> messages) {
+  void send(
+      CallerTransaction transaction,
+      @Nullable String lane,
+      boolean ahead,
+      List<OutboxMessage> messages) {
     Sent sent = transaction.attachment(this, Sent::new);
-    List<Row> rows = messages.stream().map(this::rowOf).toList();
+    Map<String, Subject> begun = new LinkedHashMap<>();
+    List<Row> rows = new ArrayList<>();
+    for (OutboxMessage message : messages) {
+      String key = OutboxMessage.keyOf(message.receiver(), message.subject());
+      Subject known = sent.subjects.get(key);
+      long time = ahead && known != null ? known.firstTime() - 1 : nextTime();
+      begun.put(key, new Subject(time, lane));
+      rows.add(rowOf(key, time, message));
+    }
     if (table instanceof MemoryRows) {
       sent.unwritten.addAll(rows);
     } else if (transaction.state() == CallerTransaction.State.ACTIVE) {
       write(transaction, messages.get(0).subject(), rows);
     }
-    rows.forEach(row -> sent.subjects.putIfAbsent(row.subject(), Optional.ofNullable(lane)));
+    begun.forEach(sent.subjects::putIfAbsent);
   }
 
   private void write(CallerTransaction transaction, String subject, List<Row> rows) {
@@ -76,14 +87,16 @@ final class OutboxSender {
     }
   }
 
-  private Row rowOf(OutboxMessage message) {
-    long now = System.currentTimeMillis();
-    long time = lastTime.updateAndGet(last -> Math.max(last + 1, now * 1_000));
+  private long nextTime() {
+    return lastTime.updateAndGet(last -> Math.max(last + 2, System.currentTimeMillis() * 1_000));
+  }
+
+  private Row rowOf(String key, long time, OutboxMessage message) {
     return new Row(
-        OutboxMessage.keyOf(message.receiver(), message.subject()),
+        key,
         "%016x-%s".formatted(time, UUID.randomUUID()),
         incarnation.get(),
-        now,
+        System.currentTimeMillis(),
         message.encode());
   }
 
@@ -92,11 +105,12 @@ final class OutboxSender {
         && transaction.attachment(this, Sent::new).subjects.containsKey(key);
   }
 
+  /** What the first message of a transaction for a subject has decided. */
+  private record Subject(long firstTime, @Nullable String lane) {}
+
   /** The messages of one transaction. A timeout completes it on another thread. */
   private final class Sent implements CallerTransaction.Completion {
-    /** With the lane of each. */
-    final Map<String, Optional<String>> subjects =
-        Collections.synchronizedMap(new LinkedHashMap<>());
+    final Map<String, Subject> subjects = Collections.synchronizedMap(new LinkedHashMap<>());
 
     final List<Row> unwritten = new ArrayList<>();
 
@@ -104,7 +118,7 @@ final class OutboxSender {
     @Override
     public void completed(boolean committed) {
       if (!(table instanceof MemoryRows memory)) {
-        var unused = handOver(SUBJECTS_AT_COMMIT);
+        var _ = handOver(SUBJECTS_AT_COMMIT);
       } else if (committed && memory.insert(unwritten)) {
         handOver(Integer.MAX_VALUE).forEach(Waits::join); // the rows would end with this node
       }
@@ -113,9 +127,9 @@ final class OutboxSender {
     private List<CompletableFuture<?>> handOver(int mostWithoutLane) {
       List<CompletableFuture<?>> begun = new ArrayList<>();
       AtomicInteger withoutLane = new AtomicInteger();
-      subjects.forEach((key, lane) -> {
-        if (lane.isPresent() || withoutLane.incrementAndGet() <= mostWithoutLane) {
-          begun.add(handoffs.request(key, lane.orElse(null)).exceptionally(this::leaveToSweep));
+      subjects.forEach((key, subject) -> {
+        if (subject.lane() != null || withoutLane.incrementAndGet() <= mostWithoutLane) {
+          begun.add(handoffs.request(key, subject.lane()).exceptionally(this::leaveToSweep));
         }
       });
       if (withoutLane.get() > mostWithoutLane) {

@@ -181,7 +181,7 @@ public final class Query implements EntityQuery {
   }
 
   private <A extends Aggregate> A aggregate(QueryField field, A aggregate) {
-    var unused =
+    var _ =
         source.select(conditions, Order.DEFAULT, List.of(field.position()), Window.ALL, aggregate);
     return aggregate;
   }

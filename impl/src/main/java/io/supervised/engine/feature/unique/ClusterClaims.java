@@ -136,16 +136,16 @@ public final class ClusterClaims implements ClaimCluster {
 
   @Override
   public void release(int segment, Collection<Claim> claims) {
-    var unused = sendQuietly(segment, new ClaimRequest.Drop(List.copyOf(claims)));
+    var _ = sendQuietly(segment, new ClaimRequest.Drop(List.copyOf(claims)));
   }
 
   private void listLater(int segment, ChildThreads threads) {
     Runnable list = () -> {
       lingering.remove(segment);
-      var unused = sendQuietly(segment, new ClaimRequest.ListAll());
+      var _ = sendQuietly(segment, new ClaimRequest.ListAll());
     };
     if (lingering.add(segment)) {
-      var unused = threads.trySchedule(list, LINGER_MILLIS);
+      var _ = threads.trySchedule(list, LINGER_MILLIS);
     }
   }
 
@@ -183,7 +183,7 @@ public final class ClusterClaims implements ClaimCluster {
   void dropAbandoned() {
     for (int segment = 0; segment < segments(); segment++) {
       for (Claim claim : Waits.join(send(segment, new ClaimRequest.ListAll(), deadline()))) {
-        var unused = releaseIfEnded(claim);
+        var _ = releaseIfEnded(claim);
       }
     }
   }

@@ -163,9 +163,9 @@ public final class UniqueValues {
   public void end(@Nullable ValueCheck check) {
     claiming = null;
     if (check != null && !keeper.isFrozen()) {
-      var unused = keeper.replication().lastWrite().thenAccept(outcome -> {
+      var _ = keeper.replication().lastWrite().thenAccept(outcome -> {
         if (outcome.isSafe()) {
-          var unusedToo = whenApplied.apply(check.attempt()).thenRun(check::release);
+          var _ = whenApplied.apply(check.attempt()).thenRun(check::release);
         }
       });
     }

@@ -80,7 +80,7 @@ final class Coordinator {
   void abortOnceOverdue() {
     UnitScope scope = open;
     if (scope != null && !scope.abortIfOverdue(node)) {
-      var unused = node.later(this::abortOnceOverdue);
+      var _ = node.later(this::abortOnceOverdue);
     }
   }
 
@@ -177,7 +177,7 @@ final class Coordinator {
       node.countAbort(failure);
       node.abort(scope.id(), participants);
       if (scope.isSealed()) {
-        var unused = keeper
+        var _ = keeper
             .replication()
             .fence(); // tells the segment, which has seen the decision in a transaction
       }
@@ -231,7 +231,7 @@ final class Coordinator {
     private void withdrawAfter(@Nullable Object result) {
       Runnable withdraw = withdrawal;
       if (withdraw != null && result instanceof CallCommit.HeldReply held) {
-        var unused = held.whenComplete((value, failed) -> withdraw.run());
+        var _ = held.whenComplete((value, failed) -> withdraw.run());
       } else if (withdraw != null) {
         withdraw.run();
       }

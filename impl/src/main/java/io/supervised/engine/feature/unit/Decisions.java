@@ -112,7 +112,7 @@ final class Decisions {
   }
 
   private void deliver(UnitId id, String participant, Progress progress) {
-    var unused = node.send(participant, new UnitRequest(Kind.COMMIT, id)).thenAccept(verdict -> {
+    var _ = node.send(participant, new UnitRequest(Kind.COMMIT, id)).thenAccept(verdict -> {
       if (verdict == Verdict.COMMITTED) {
         if (progress.waitingFor.remove(participant) && progress.waitingFor.isEmpty()) {
           progress.applied.complete(null);
@@ -179,7 +179,7 @@ final class Decisions {
       due |= progress == null || (progress.waitingFor.isEmpty() && progress.since.isBefore(limit));
     }
     if (due && writing.compareAndSet(false, true)) {
-      var unused =
+      var _ =
           UnitTask.submit(child, Verdict.UNDECIDED, this::write).thenRun(() -> writing.set(false));
     }
   }

@@ -138,7 +138,7 @@ public final class NodeUnits {
   /** Releases entities without waiting for them. One that misses the request asks its coordinator. */
   void abort(UnitId id, List<String> entities) {
     entities.forEach(entity -> {
-      var unused = send(entity, new UnitRequest(Kind.ABORT, id));
+      var _ = send(entity, new UnitRequest(Kind.ABORT, id));
     });
   }
 
@@ -162,7 +162,7 @@ public final class NodeUnits {
 
   private void sweepLater() {
     if (!sweeping.get() && !busy.isEmpty() && sweeping.compareAndSet(false, true)) {
-      var unused = later(this::sweep);
+      var _ = later(this::sweep);
     }
   }
 

@@ -174,7 +174,7 @@ final class Participant {
     } catch (IllegalAccessException | InvocationTargetException | RuntimeException | Error failed) {
       // The failure carries no vote, so only this entity knows whom it has called.
       node.abort(joined.id(), scope.entities());
-      var unused = end(false);
+      var _ = end(false);
       throw failed;
     } finally {
       running.set(null);
@@ -378,7 +378,7 @@ final class Participant {
         && scope.id().equals(id)
         && !id.coordinator().equals(name())
         && running.compareAndSet(scope, null)) {
-      var unused = scope.failed(UnitConflictException.interrupted("its coordinator has ended it"));
+      var _ = scope.failed(UnitConflictException.interrupted("its coordinator has ended it"));
       node.execute(() -> node.abort(id, scope.entities()));
     }
   }
@@ -422,7 +422,7 @@ final class Participant {
     CompletionStage<Verdict> answer = id.coordinator().equals(name())
         ? Verdict.ABORTED.now()
         : node.send(id.coordinator(), new UnitRequest(Kind.ASK, id));
-    var unused = answer
+    var _ = answer
         .thenCompose(verdict -> verdict == Verdict.UNDECIDED
             ? verdict.now()
             : settle(id, verdict == Verdict.COMMITTED, verdict::now))

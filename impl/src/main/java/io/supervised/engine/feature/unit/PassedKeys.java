@@ -69,7 +69,7 @@ record PassedKeys(UnitScope unit, NodeUnits node) {
       throw UnitLog.LOG.keyInPart(
           unit.method().getDeclaringClass().getName(), unit.method().getName());
     } else if (extensible) {
-      var unused = unit.include(() -> {
+      var _ = unit.include(() -> {
         node.records().methodsOf(ran.get(0)).storeKeyChecksum(key, checksumOf(ran));
         return true;
       });

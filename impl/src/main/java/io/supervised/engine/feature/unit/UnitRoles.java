@@ -82,7 +82,7 @@ public final class UnitRoles implements ActivationPart.Factory<ChildUnits> {
   public void loaded(LiveChild child) {
     inDoubt.started(child.plan().name());
     if (child.bean().state().isPresent() && child.life().mayBeInUnit()) {
-      var unused = child.part(this);
+      var _ = child.part(this);
     }
   }
 

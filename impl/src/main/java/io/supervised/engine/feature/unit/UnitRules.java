@@ -13,6 +13,7 @@ import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ public final class UnitRules {
                 + "() is @Concurrent, a work loop or asynchronous: a unit needs a method that blocks, and has the entity to itself");
       }
     }
-    return errors;
+    return Collections.unmodifiableList(errors);
   }
 
   public static boolean isAsynchronous(Method method) {

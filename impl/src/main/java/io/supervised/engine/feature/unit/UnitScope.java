@@ -164,6 +164,7 @@ public final class UnitScope {
   }
 
   /** Lets the attempt continue without an entity that has refused a lookup. Throws the refusal if it cannot. */
+  @SuppressWarnings("ReferenceEquality")
   synchronized void withdraw(String entity, RuntimeException refusal) {
     if (failure != refusal) {
       throw refusal;
@@ -312,7 +313,7 @@ public final class UnitScope {
       return body.call();
     } catch (Throwable thrown) {
       if (before.hasChanged()) {
-        var unused = failed(thrown);
+        var _ = failed(thrown);
       }
       throw thrown;
     }
@@ -526,7 +527,7 @@ public final class UnitScope {
   /** Returns whether the attempt can no longer commit. A method that hangs must not keep its entities locked. */
   synchronized boolean failIfOverdue() {
     if (isOverdue()) {
-      var unused = failed(UnitConflictException.interrupted("its deadline has passed"));
+      var _ = failed(UnitConflictException.interrupted("its deadline has passed"));
     }
     failedForGood = failure != null;
     return failedForGood;

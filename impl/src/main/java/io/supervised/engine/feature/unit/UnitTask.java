@@ -48,7 +48,7 @@ record UnitTask(
   /** Called in the turn. */
   void run() {
     try {
-      var unused = work.get()
+      var _ = work.get()
           .whenComplete(
               (verdict, failed) -> result.complete(failed == null ? verdict : Verdict.UNDECIDED));
     } catch (RuntimeException | Error failed) {

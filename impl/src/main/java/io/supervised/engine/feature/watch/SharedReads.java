@@ -81,7 +81,7 @@ final class SharedReads {
     Watch any = equal.iterator().next();
     WatchedMethod method = any.method();
     try {
-      var unused = method
+      var _ = method
           .reads()
           .apply(any.version().text())
           .whenComplete((reply, failure) -> onReply(method, equal, reply, failure));

@@ -63,7 +63,7 @@ final class SharedWaits {
     Wait wait = byWatch.remove(watch);
     if (wait != null && wait.watches.remove(watch) && wait.watches.isEmpty()) {
       close(wait);
-      var unused = node.send(wait.holder, new Interest(wait.id, watch.child(), ""));
+      var _ = node.send(wait.holder, new Interest(wait.id, watch.child(), ""));
     }
     return wait != null;
   }

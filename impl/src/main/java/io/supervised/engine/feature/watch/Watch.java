@@ -202,7 +202,7 @@ final class Watch implements Flow.Subscription {
 
   @Override
   public void cancel() {
-    var unused = end();
+    var _ = end();
   }
 
   private synchronized boolean end() {

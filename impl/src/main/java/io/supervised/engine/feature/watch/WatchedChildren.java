@@ -78,7 +78,7 @@ final class WatchedChildren {
   }
 
   private void compare(String child, Map<Watcher, Known> watchers) {
-    var unused = versions.apply(child).thenAccept(found -> {
+    var _ = versions.apply(child).thenAccept(found -> {
       // A read makes the watcher learn the location of a child that has moved.
       Optional<Predicate<StateVersion>> current = found.or(
           () -> node.cluster.remoteLocation(child).map(any -> StateVersion::matchesAbsence));

@@ -80,7 +80,7 @@ public record WatchedMethod(
     Watch watch = new Watch(this, timeout, observer);
     watch.request(Long.MAX_VALUE);
     watch.start();
-    var unused = result.whenComplete((value, failure) -> watch.cancel());
+    var _ = result.whenComplete((value, failure) -> watch.cancel());
     return result;
   }
 }

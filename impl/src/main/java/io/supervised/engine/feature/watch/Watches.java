@@ -91,7 +91,7 @@ public final class Watches implements WriteObserver {
   }
 
   void remove(Watch watch) {
-    var unused = waits.remove(watch);
+    var _ = waits.remove(watch);
     reads.remove(watch);
     watches.remove(watch);
   }

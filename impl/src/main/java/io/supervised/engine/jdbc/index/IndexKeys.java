@@ -62,34 +62,27 @@ public final class IndexKeys {
   }
 
   private static String payload(Object value) {
-    if (value instanceof String text) {
-      return text(text);
-    } else if (value instanceof Double || value instanceof Float) {
-      long bits = Double.doubleToLongBits(((Number) value).doubleValue() + 0.0); // -0.0 becomes 0.0
-      return numbers(bits < 0 ? bits ^ Long.MAX_VALUE : bits);
-    } else if (value instanceof Number number) {
-      return decimal(new BigDecimal(number.toString()).stripTrailingZeros());
-    } else if (value instanceof Duration time) {
-      return numbers(time.getSeconds(), time.getNano());
-    } else if (value instanceof Instant time) {
-      return numbers(time.getEpochSecond(), time.getNano());
-    } else if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
-      return payload(Instant.from((TemporalAccessor) value));
-    } else if (value instanceof LocalDateTime time) {
-      return payload(time.toInstant(ZoneOffset.UTC));
-    } else if (value instanceof LocalDate date) {
-      return numbers(date.toEpochDay());
-    } else if (value instanceof LocalTime time) {
-      return numbers(time.toNanoOfDay());
-    } else if (value instanceof OffsetTime time) {
-      return numbers(
-          time.toLocalTime().toNanoOfDay() - time.getOffset().getTotalSeconds() * NANOS_PER_SECOND);
-    } else if (value instanceof YearMonth month) {
-      return payload(month.atDay(1));
-    } else if (value instanceof Year year) {
-      return numbers(year.getValue());
-    }
-    return text(value.toString());
+    return switch (value) {
+      case String text -> text(text);
+      case Double _, Float _ -> {
+        long bits =
+            Double.doubleToLongBits(((Number) value).doubleValue() + 0.0); // -0.0 becomes 0.0
+        yield numbers(bits < 0 ? bits ^ Long.MAX_VALUE : bits);
+      }
+      case Number number -> decimal(new BigDecimal(number.toString()).stripTrailingZeros());
+      case Duration time -> numbers(time.getSeconds(), time.getNano());
+      case Instant time -> numbers(time.getEpochSecond(), time.getNano());
+      case OffsetDateTime _, ZonedDateTime _ -> payload(Instant.from((TemporalAccessor) value));
+      case LocalDateTime time -> payload(time.toInstant(ZoneOffset.UTC));
+      case LocalDate date -> numbers(date.toEpochDay());
+      case LocalTime time -> numbers(time.toNanoOfDay());
+      case OffsetTime time ->
+        numbers(time.toLocalTime().toNanoOfDay()
+            - time.getOffset().getTotalSeconds() * NANOS_PER_SECOND);
+      case YearMonth month -> payload(month.atDay(1));
+      case Year year -> numbers(year.getValue());
+      default -> text(value.toString());
+    };
   }
 
   private static String numbers(long... values) {

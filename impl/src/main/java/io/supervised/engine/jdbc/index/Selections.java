@@ -11,6 +11,7 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.index.Selection.Order;
 import io.supervised.engine.codec.index.Selection.Window;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class Selections {
       }
       at = end;
     }
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   /** The position of an entity; null unless it satisfies the conditions and is in the window. */

@@ -46,7 +46,7 @@ final class IndexPass {
   private final int selective;
   private final IndexTable.Candidates candidates;
 
-  /** What remains of the selection's {@linkplain Selection#parts parts}. */
+  /** What remains of the selection's {@linkplain Selections#parts parts}. */
   private final Deque<Selection> parts;
 
   private final List<Sql> suspects = new ArrayList<>();

@@ -236,7 +236,7 @@ public final class IndexTable implements DerivedRows {
       } else if (corrects(type, builder.driver(), pass.suspects())) {
         corrections++;
       } else {
-        var unused =
+        var _ =
             pass.hasMetUnsummarized() ? metUnsummarized.add(type) : metUnsummarized.remove(type);
         archive.loss().ifPresent(loss -> {
           throw new StateUnavailableException(loss);
@@ -275,7 +275,7 @@ public final class IndexTable implements DerivedRows {
       if (System.nanoTime() - begun > limit.toNanos()) {
         throw QueryLog.LOG.indexUnchecked(type.prefix);
       }
-      var unused = query(REPAIR_LIMIT, connection -> prepare(connection) && audit.step(connection));
+      var _ = query(REPAIR_LIMIT, connection -> prepare(connection) && audit.step(connection));
     }
   }
 
@@ -374,8 +374,7 @@ public final class IndexTable implements DerivedRows {
             type -> connection -> !repair(connection, type, type.fields));
       }
       if (!wanted) {
-        var unused =
-            untilNextCheck(own, type -> connection -> summaries.writeNext(connection, type));
+        var _ = untilNextCheck(own, type -> connection -> summaries.writeNext(connection, type));
       }
       for (boolean due = !own.isEmpty() || !audit.isSatisfied(); due; ) {
         run(REPAIR_LIMIT, connection -> audit(connection, own));

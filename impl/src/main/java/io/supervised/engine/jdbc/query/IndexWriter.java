@@ -208,7 +208,7 @@ final class IndexWriter implements StateTerms.Source {
           repairs.add(repair);
         }
       }
-      var unused = commit(connection, repairs);
+      var _ = commit(connection, repairs);
     }
     return unreadable;
   }
@@ -230,7 +230,7 @@ final class IndexWriter implements StateTerms.Source {
         }
       }
       corrected += commit(connection, wrong);
-      var unused = commit(connection, unmarked);
+      var _ = commit(connection, unmarked);
     }
     return corrected;
   }

@@ -458,14 +458,11 @@ public final class EntryTable {
   static void bind(PreparedStatement statement, List<?> values) throws SQLException {
     int index = 0;
     for (Object value : values) {
-      if (value instanceof String text) {
-        statement.setString(++index, text);
-      } else if (value instanceof byte[] bytes) {
-        statement.setBytes(++index, bytes);
-      } else if (value instanceof Column column) {
-        statement.setNull(++index, column.type());
-      } else {
-        statement.setLong(++index, ((Number) value).longValue());
+      switch (value) {
+        case String text -> statement.setString(++index, text);
+        case byte[] bytes -> statement.setBytes(++index, bytes);
+        case Column column -> statement.setNull(++index, column.type());
+        default -> statement.setLong(++index, ((Number) value).longValue());
       }
     }
   }

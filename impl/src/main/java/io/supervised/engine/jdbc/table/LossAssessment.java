@@ -39,7 +39,7 @@ final class LossAssessment {
   /** Counts once for each loss, because that reads an index of the whole table. */
   void update(Connection connection) throws SQLException {
     if (losses.problem().filter(problem -> countOf(problem).isEmpty()).isPresent()) {
-      var unused = read(connection);
+      var _ = read(connection);
     }
   }
 

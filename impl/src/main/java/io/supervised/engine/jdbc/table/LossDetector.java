@@ -150,7 +150,7 @@ final class LossDetector {
       Row witness =
           row(witnessId, witnessKey, Long.toString(reading.timeline().last().number()));
       // fails only if another node has just written it
-      var unused =
+      var _ =
           RowStatements.own(EntryTable.BOOKKEEPING, connection).replace(witness, reading.witness());
     }
   }
@@ -265,7 +265,7 @@ final class LossDetector {
       if (next.isEmpty() || next.get().equals(stored)) {
         return Optional.of(next.isPresent());
       }
-      var unused = statements.replace( // the next reading shows the outcome
+      var _ = statements.replace( // the next reading shows the outcome
           row(floorId, floorKey, next.get()), stored);
       return Optional.empty();
     });

@@ -48,7 +48,7 @@ final class OutboxTable implements OutboxRows {
 
   @Override
   public void prepare() throws Exception {
-    var unused = reading(() -> transactions.withoutSetup(limit, Tables.OUTBOX::createIfMissing));
+    var _ = reading(() -> transactions.withoutSetup(limit, Tables.OUTBOX::createIfMissing));
   }
 
   @Override
@@ -136,7 +136,7 @@ final class OutboxTable implements OutboxRows {
     List<Row> sorted = rows.stream()
         .sorted(Comparator.comparing(Row::subject).thenComparing(Row::id))
         .toList();
-    var unused = TransactionRunner.repeatingOnConflict(() -> transactions.autoCommitting(
+    var _ = TransactionRunner.repeatingOnConflict(() -> transactions.autoCommitting(
         limit,
         connection -> EntryTable.batch(
             connection,

@@ -90,7 +90,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
     endTransaction(false); // the terms must not be read from an earlier snapshot
     connection.setAutoCommit(false);
     try (BoundedTransactions bounded = new BoundedTransactions(connection)) {
-      var unused = bounded.begin(MAX_IDLE); // another connection only for PostgreSQL
+      var _ = bounded.begin(MAX_IDLE); // another connection only for PostgreSQL
       boolean counted = write(rows, expected);
       if (!counted && !areApplied(rows)) {
         return false;

@@ -1,6 +1,7 @@
 package io.supervised.engine.node.event;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.OperationLog;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public final class EventDispatcher implements AutoCloseable {
   private final AtomicBoolean droppingChildEvents = new AtomicBoolean();
   private final AtomicBoolean droppingNodeEvents = new AtomicBoolean();
   private volatile @Nullable Delivery current;
+  private volatile boolean abandoned;
   private @Nullable List<Consumer<SupervisorListener>> held;
 
   /** The event that the listener is processing. */
@@ -131,7 +133,7 @@ public final class EventDispatcher implements AutoCloseable {
   private void deliver(Consumer<SupervisorListener> event) {
     current = new Delivery(Thread.currentThread(), clock.getAsLong(), new AtomicBoolean());
     try {
-      event.accept(listener);
+      InterruptibleWork.ofObserver(() -> abandoned).run(() -> event.accept(listener));
     } catch (RuntimeException | Error failed) {
       EngineLog.LOG.listenerFailed(failed);
     } finally {
@@ -145,12 +147,18 @@ public final class EventDispatcher implements AutoCloseable {
     thread.shutdown();
     try {
       if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        int dropped = thread.shutdownNow().size();
+        int dropped = abandon();
         EngineLog.LOG.listenerStuck(CLOSE_TIMEOUT, dropped);
       }
     } catch (InterruptedException stop) {
-      thread.shutdownNow();
+      var _ = abandon();
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Interrupts the running observer, and returns the number of dropped events. */
+  private int abandon() {
+    abandoned = true;
+    return thread.shutdownNow().size();
   }
 }

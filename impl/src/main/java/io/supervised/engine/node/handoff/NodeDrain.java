@@ -136,6 +136,7 @@ public final class NodeDrain {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private synchronized void poll(CompletableFuture<Void> drain) {
     State state = loop.state();
     if (drained != drain) {

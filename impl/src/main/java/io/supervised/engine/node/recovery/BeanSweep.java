@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -80,7 +81,7 @@ public final class BeanSweep {
             found.add(RegistryKey.name(key));
           }
         });
-        return found;
+        return Collections.unmodifiableList(found);
       } catch (SupervisedException unavailable) {
         EngineLog.LOG.debugf(unavailable, "'%s' in segment %d not swept", bean, segment.number);
         return List.of();

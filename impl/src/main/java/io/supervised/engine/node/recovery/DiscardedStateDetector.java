@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +89,7 @@ public final class DiscardedStateDetector {
 
         @Override
         public OptionalLong oldestAdmission() {
-          return Stream.ofNullable(node.get().epoch())
+          return Optional.ofNullable(node.get().epoch()).stream()
               .flatMap(epoch -> epoch.enrolled().values().stream())
               .mapToLong(member -> member.since().round())
               .min();

@@ -95,7 +95,7 @@ public final class RejoinGuard implements ReplicaGuard {
 
   /** Begins or repeats a repair that is due, since a node that holds no segment reads nothing. To be called periodically. Never blocks. */
   public void review() {
-    var unused = attemptIfDue(true);
+    var _ = attemptIfDue(true);
   }
 
   /** The reason for which a repair has failed, until it succeeds. */

@@ -4,7 +4,6 @@ import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -31,7 +30,7 @@ public final class TaskTimer implements Scheduler, AutoCloseable {
   @Override
   public void after(long millis, Runnable task) {
     try {
-      Future<?> unused = thread.schedule(() -> attempt(task), millis, TimeUnit.MILLISECONDS);
+      var _ = thread.schedule(() -> attempt(task), millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
       EngineLog.LOG.trace("task after the end of the node", closed);
     }
@@ -40,7 +39,7 @@ public final class TaskTimer implements Scheduler, AutoCloseable {
   /** Repeats the task even after it has thrown, for example an {@code OutOfMemoryError}, because the protocol's tick must not stop. */
   public void withFixedDelay(Duration delay, Runnable task) {
     long millis = delay.toMillis();
-    Future<?> unused =
+    var _ =
         thread.scheduleWithFixedDelay(() -> attempt(task), millis, millis, TimeUnit.MILLISECONDS);
   }
 
@@ -57,7 +56,7 @@ public final class TaskTimer implements Scheduler, AutoCloseable {
         ended.set(System.nanoTime());
       }
     };
-    Future<?> unused =
+    var _ =
         thread.scheduleAtFixedRate(unlessJustRun, untilNext(period), nanos, TimeUnit.NANOSECONDS);
   }
 

@@ -66,7 +66,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     this.segmentOf = segmentOf;
     this.channel = channel;
     this.first = membership.get().incarnation();
-    channel.handle(ReplicaRequest.COPY, (from, unused) -> copy());
+    channel.handle(ReplicaRequest.COPY, (from, _) -> copy());
   }
 
   private static Membership membership(ReplicaContext context) {

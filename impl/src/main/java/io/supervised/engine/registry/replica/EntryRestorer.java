@@ -57,14 +57,13 @@ public final class EntryRestorer {
     Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
     for (Map.Entry<String, byte[]> each : entries.entrySet()) {
       permits.acquire();
-      var unused = restore(each.getKey(), each.getValue(), repairing)
-          .whenComplete((done, problem) -> {
-            if (problem != null) {
-              failed.put(each.getKey(), each.getValue());
-              RegistryLog.LOG.debugf(problem, "entry of '%s' not restored", each.getKey());
-            }
-            permits.release();
-          });
+      var _ = restore(each.getKey(), each.getValue(), repairing).whenComplete((done, problem) -> {
+        if (problem != null) {
+          failed.put(each.getKey(), each.getValue());
+          RegistryLog.LOG.debugf(problem, "entry of '%s' not restored", each.getKey());
+        }
+        permits.release();
+      });
     }
     permits.acquire(MAX_IN_FLIGHT);
     return failed;

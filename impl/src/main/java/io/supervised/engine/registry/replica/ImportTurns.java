@@ -72,7 +72,7 @@ public final class ImportTurns {
     this.context = context;
     this.channel = channel;
     this.comparison = new StoreComparison(context, channel);
-    channel.handle(ReplicaRequest.IMPORT, (from, unused) -> {
+    channel.handle(ReplicaRequest.IMPORT, (from, _) -> {
       Status status = own;
       EpochRecord epoch = context.state().get().epoch();
       return new Status(

@@ -72,7 +72,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
         long id = ids.incrementAndGet();
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         pending.put(id, reply);
-        var unused = reply.whenComplete((bytes, failure) -> pending.remove(id));
+        var _ = reply.whenComplete((bytes, failure) -> pending.remove(id));
         sent.put(node, reply);
         if (!send(node, request.code(), id, request.payload().encode(payload))) {
           reply.completeExceptionally(new IOException("not connected"));

@@ -182,7 +182,7 @@ final class StoreWriter implements CommitTargets.Storage {
         }
       }
     };
-    var unused = maintenance.scheduleWithFixedDelay(
+    var _ = maintenance.scheduleWithFixedDelay(
         guarded, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -208,7 +208,7 @@ final class StoreWriter implements CommitTargets.Storage {
   @Override
   public void writeThrough(String key, byte[] entry, Runnable done) {
     if (backend.isShared() && !policy.refuses()) {
-      var unused = write(EntryChange.write(key, entry)).thenRun(done);
+      var _ = write(EntryChange.write(key, entry)).thenRun(done);
     } else {
       done.run();
     }
@@ -289,7 +289,7 @@ final class StoreWriter implements CommitTargets.Storage {
       writeNextBatch();
     }
     synchronized (this) {
-      var unused = Thread.interrupted(); // close() meant a batch that has ended meanwhile
+      var _ = Thread.interrupted(); // close() meant a batch that has ended meanwhile
     }
   }
 
@@ -447,7 +447,7 @@ final class StoreWriter implements CommitTargets.Storage {
       } while (thread.isAlive() && backlog.size() - compared.get() != before);
       abandon();
       thread.join(TICK_MILLIS);
-      var unused = maintenance.awaitTermination(1, TimeUnit.SECONDS);
+      var _ = maintenance.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException again) {
       abandon();
       interrupted = true;

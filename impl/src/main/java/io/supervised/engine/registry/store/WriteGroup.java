@@ -130,6 +130,6 @@ final class WriteGroup {
   void close() {
     open = false;
     signal();
-    var unused = send();
+    var _ = send();
   }
 }

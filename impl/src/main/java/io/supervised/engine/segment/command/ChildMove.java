@@ -38,7 +38,7 @@ record ChildMove(
     CompletableFuture<Reply> decided = decide(client);
     CompletableFuture<Reply> moved =
         awaited ? decided.thenCompose(reply -> arrival(client)) : decided;
-    var unused = awaited
+    var _ = awaited
         ? ChildOperations.await(description, moved, client.deadline())
         : ChildOperations.awaitUninterruptibly(moved);
   }

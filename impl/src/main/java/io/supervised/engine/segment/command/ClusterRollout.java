@@ -177,7 +177,8 @@ public final class ClusterRollout implements Rollout {
     private Stream<Member> others(List<Member> members) {
       return members.stream()
           .filter(member -> !Releases.of(member).equals(own) && !BeanLabels.lacks(member, bean))
-          .sorted(Comparator.comparing(member -> known.newestFirst.indexOf(Releases.of(member))));
+          .sorted(
+              Comparator.comparingInt(member -> known.newestFirst.indexOf(Releases.of(member))));
     }
 
     private boolean isNewer(String release) {
@@ -353,7 +354,7 @@ public final class ClusterRollout implements Rollout {
       ReleaseVisit visit =
           new ReleaseVisit(ranks.indexOf(release), visited, ReleaseVisit.formerOf(constraint));
       if (moving.add(child)) {
-        var unused = CompletableFuture.completedFuture(child)
+        var _ = CompletableFuture.completedFuture(child)
             .thenComposeAsync(name -> moves.move(name, visit.group(), visit.text()), executor)
             .whenComplete((reply, failure) -> {
               if (failure != null) {

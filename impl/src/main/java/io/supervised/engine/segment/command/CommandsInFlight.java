@@ -22,7 +22,7 @@ final class CommandsInFlight {
       } catch (RuntimeException refused) {
         sent = CompletableFuture.failedFuture(refused);
       }
-      var unused = sent.whenComplete((reply, failure) -> {
+      var _ = sent.whenComplete((reply, failure) -> {
         if (failure != null) {
           onFailure.accept(failure);
         }

@@ -112,7 +112,7 @@ public final class RolloutEnd {
 
   private void proceed() {
     while (!displaced.isEmpty() && inFlight.tryAcquire()) {
-      var unused = CompletableFuture.completedFuture(Optional.ofNullable(displaced.poll()))
+      var _ = CompletableFuture.completedFuture(Optional.ofNullable(displaced.poll()))
           .thenComposeAsync(
               child ->
                   child.flatMap(this::moveBack).orElse(CompletableFuture.completedFuture(null)),

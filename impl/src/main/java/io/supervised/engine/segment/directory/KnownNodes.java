@@ -23,6 +23,7 @@ public final class KnownNodes {
   private final Map<NodeId, String> incarnations = new BoundedMap<>(MAX_NAMES);
   private List<Member> members = List.of();
 
+  @SuppressWarnings("ReferenceEquality")
   public synchronized void update(State state) {
     if (members == state.members()) {
       return;

@@ -37,7 +37,7 @@ public record DeferredTermination(
     if (step == Step.REFUSE) {
       return Optional.of(refusal());
     } else if (step == Step.WAKE) {
-      var unused = new SegmentPassivation(segment).wake(child);
+      var _ = new SegmentPassivation(segment).wake(child);
     }
     return step == Step.AT_ONCE ? atOnce(announces) : Optional.of(Reply.POSTPONED.now());
   }

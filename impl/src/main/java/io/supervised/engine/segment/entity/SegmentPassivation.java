@@ -113,7 +113,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   /** Ends an entity whose time has passed, so that no answer depends on how far the periodic check has come. The name must be loaded. */
   public void expireIfOverdue(String child) {
     if (hasExpired(child) && segment.mayDecide()) {
-      var unused = endExpired(child); // a later reply about the name waits for all members
+      var _ = endExpired(child); // a later reply about the name waits for all members
     }
   }
 
@@ -182,7 +182,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     } else if (known.isLegacyPassivation()) {
       return identifyThen(child, known, Optional.empty(), () -> withActiveChild(child, operation));
     }
-    var unused = wake(child); // the operation's own reply waits for all members
+    var _ = wake(child); // the operation's own reply waits for all members
     return operation.get();
   }
 
@@ -218,7 +218,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
       } else if (identity.isEmpty()) {
         return new Reply(Kind.CONFLICT, UNIDENTIFIED).now();
       }
-      var unused = segment.decide(child, name -> name.passivate(identity.get()));
+      var _ = segment.decide(child, name -> name.passivate(identity.get()));
       return next.get();
     });
   }

@@ -361,7 +361,7 @@ public final class HostedSegment implements SegmentChildren {
         .filter(demand -> !demand.passivates())
         .flatMap(OnDemand::idleTimeout)
         .ifPresent(delay -> threads.after(delay.toMillis(), () -> {
-          var unused = new SegmentPassivation(supervisor).expire(child, passivated);
+          var _ = new SegmentPassivation(supervisor).expire(child, passivated);
         }));
   }
 

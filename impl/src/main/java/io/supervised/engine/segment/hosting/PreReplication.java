@@ -54,6 +54,7 @@ final class PreReplication {
    *
    * @param children starts the replication; each future completes when its save ends, with any outcome
    */
+  @SuppressWarnings("ReferenceEquality")
   void begin(Supplier<List<CompletableFuture<Void>>> children, Runnable then) {
     if (close != null) {
       return; // a close is already pending
@@ -69,7 +70,7 @@ final class PreReplication {
         closeNow();
       }
     };
-    var unused = CompletableFuture.allOf(saves.toArray(CompletableFuture[]::new))
+    var _ = CompletableFuture.allOf(saves.toArray(CompletableFuture[]::new))
         .whenComplete((all, failure) -> executor.execute(end));
     timer.after(LIMIT_MILLIS, end);
   }

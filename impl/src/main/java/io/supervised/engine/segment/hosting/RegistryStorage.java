@@ -293,8 +293,7 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
     lookups.clear();
     lookingUp = true;
     Map<String, Optional<byte[]>> stateRows = new HashMap<>();
-    var unused = offloadStage(
-            () -> lookUpCurrent(batch.stream().map(Lookup::name).toList(), stateRows))
+    var _ = offloadStage(() -> lookUpCurrent(batch.stream().map(Lookup::name).toList(), stateRows))
         .whenComplete((found, failure) -> {
           batch.forEach(each -> complete(each, found, failure, stateRows));
           lookingUp = false;
@@ -359,7 +358,7 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
 
   private <T> CompletionStage<T> offloadStage(Supplier<CompletionStage<T>> read) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    var unused = CompletableFuture.supplyAsync(read, threads.replying())
+    var _ = CompletableFuture.supplyAsync(read, threads.replying())
         .thenCompose(stage -> stage)
         .whenComplete((value, failure) -> {
           Throwable cause = failure == null ? null : Futures.unwrap(failure);
@@ -505,7 +504,7 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
       threads.execute(() -> arrived.accept(false)); // not replicated yet
       return;
     }
-    var unused = next.storedSpec()
+    var _ = next.storedSpec()
         .flatMap(spec -> states.row(child, spec))
         .map(row -> states.replicate(row, holder.nextVersion(), () -> isMoving(child, to)))
         .orElse(CompletableFuture.completedStage(true))
@@ -531,7 +530,7 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
    */
   private void send(Handover handover, SegmentHint to, Consumer<Boolean> arrived) {
     int home = reader.homeOf(handover.child());
-    var unused = shared.commands.handOver(handover, to, home).whenComplete((reply, failure) -> {
+    var _ = shared.commands.handOver(handover, to, home).whenComplete((reply, failure) -> {
       boolean done = failure == null && reply.isDone();
       threads.execute(() -> arrived.accept(done));
     });

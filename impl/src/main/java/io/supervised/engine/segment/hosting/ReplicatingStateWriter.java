@@ -197,7 +197,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
     decisions.execute(() -> {
       Commit last = lastCommit.get();
       if (last != null && !last.record().isNone()) {
-        var unused = commit(last.record(), false, restoredVersion);
+        var _ = commit(last.record(), false, restoredVersion);
       }
     });
   }

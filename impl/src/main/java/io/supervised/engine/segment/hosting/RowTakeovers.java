@@ -88,7 +88,7 @@ final class RowTakeovers {
     busy = !batch.isEmpty();
     if (busy) {
       List<RowTakeover> claims = batch.stream().map(this::begin).toList();
-      var unused = threads
+      var _ = threads
           .offload(() -> claim(claims))
           .whenComplete((results, failure) -> threads.execute(() -> {
             if (failure == null) {

@@ -291,7 +291,7 @@ public final class SegmentHost implements AutoCloseable {
     }
     CompletableFuture<Committed> answer = new CompletableFuture<>();
     shared.threads.decisions().tryRun(() -> {
-      var unused = new SegmentRegistrar(segment).committed(child).thenAccept(answer::complete);
+      var _ = new SegmentRegistrar(segment).committed(child).thenAccept(answer::complete);
     });
     return Optional.ofNullable(answer.getNow(null))
         .filter(found -> found.reply().kind() == Registrar.Kind.PRESENT);

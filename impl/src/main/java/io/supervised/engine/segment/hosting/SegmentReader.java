@@ -233,7 +233,7 @@ public record SegmentReader(
       threads.read(
           () -> registry.purge(keys, horizon),
           purged -> {
-            var unused = purged.thenAccept(rest -> {
+            var _ = purged.thenAccept(rest -> {
               if (!rest.isEmpty()) {
                 threads.after(Backoff.HOUSEKEEPING.millis(), () -> purgeKeys(rest, horizon));
               }

@@ -275,7 +275,7 @@ final class SegmentStates {
   /** Copies the state of a {@link RowTakeover} to the data grid, unless an operator or a termination has replaced it. */
   void endClaim(String child, Optional<ChildEntry> claimed) {
     if (claiming.remove(child) && claimed.isPresent()) {
-      var unused = pendingWrites.write(child, claimed.get()); // the table has it already
+      var _ = pendingWrites.write(child, claimed.get()); // the table has it already
     }
   }
 
@@ -303,7 +303,7 @@ final class SegmentStates {
   void mark(String child, ChildEntry mark, Runnable write) {
     lookedUp.remove(child);
     requireNonNull(running.get(child)).onDeleted();
-    var unused = pendingWrites.write(child, mark, write);
+    var _ = pendingWrites.write(child, mark, write);
   }
 
   /** Deletes the record of a child that has arrived in another segment. */
@@ -405,7 +405,7 @@ final class SegmentStates {
         ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
         : new DesiredState.SavedState(
             OperationIds.REMAINDER, remainder.replaceIn(Snapshot.DROPPED));
-    var unused = pendingWrites
+    var _ = pendingWrites
         .write(child, new ChildEntry(left, version, version, null))
         .thenRun(() -> removePages(child, version, mayHavePages));
   }

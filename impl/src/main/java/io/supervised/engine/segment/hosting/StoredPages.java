@@ -49,7 +49,7 @@ record StoredPages(SegmentServices shared, int segment, String child) {
           List<String> left = shared.registry.hiddenBy(horizon, keys);
           List<String> lastFirst = new ArrayList<>(left);
           Collections.reverse(lastFirst);
-          var unused = shared.registry.purge(lastFirst, horizon); // the next round checks it
+          var _ = shared.registry.purge(lastFirst, horizon); // the next round checks it
           return left;
         },
         left -> shared.threads.after(RECHECK.after(round), () -> remove(left, horizon, round + 1)),

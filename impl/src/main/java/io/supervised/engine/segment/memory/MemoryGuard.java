@@ -100,7 +100,7 @@ public final class MemoryGuard {
   Optional<Runnable> checks(Supplier<HeapPools> jvm, SharedSignal cluster) {
     try {
       HeapPools pools = jvm.get();
-      var unused = pools.read();
+      var _ = pools.read();
       return Optional.of(() -> check(pools.read(), cluster));
     } catch (RuntimeException | LinkageError unreadable) {
       OperationLog.LOG.heapUnreadable(node, String.valueOf(unreadable));

@@ -175,7 +175,7 @@ public final class DueWakeup {
       PassivatedIndex index = open.next();
       if (index.needsScan(now) && index.segment().mayWrite()) {
         scanning = true;
-        var unused = index.scan(now).whenComplete((read, failure) -> {
+        var _ = index.scan(now).whenComplete((read, failure) -> {
           scanning = false;
           if (failure == null && read) {
             scanNext(open);
@@ -190,7 +190,7 @@ public final class DueWakeup {
     SegmentSupervisor supervisor = index.segment().supervisor();
     String child = due.child();
     limit.begin(child, due.bean());
-    var unused = supervisor
+    var _ = supervisor
         .resolving(child, false, () -> {
           ChildEntry entry = supervisor.known(child);
           return entry != null

@@ -94,7 +94,7 @@ public final class OnDemandChildren {
       return true;
     } else if (passivatedSpec(child).isPresent()) {
       if (!refusesToWake(child) && mayTry(child)) {
-        var unused = segments
+        var _ = segments
             .change(child, segment -> segment.wake(child, !inUnit)) // a unit may only look it up
             .thenRun(() -> inFlight.remove(child));
       }
@@ -114,7 +114,7 @@ public final class OnDemandChildren {
   /** Loads a name that may be evicted, and continues without waiting for the caller's retry. */
   private void lookUp(String child, Predicate<Class<?>> called, boolean inUnit) {
     if (loading.add(child)) {
-      var unused = segments
+      var _ = segments
           .load(child)
           .thenRun(() -> beginLoaded(child, called, inUnit))
           .whenComplete((done, failure) -> loading.remove(child));
@@ -197,7 +197,7 @@ public final class OnDemandChildren {
   private void startHere(String child, SupervisedBean bean, boolean inUnit) {
     StartOrder order = new StartOrder(
         child, newStartId(bean, inUnit), ChildSpecConverter.declared(bean).encoded());
-    var unused = segments.start(order).thenAccept(reply -> {
+    var _ = segments.start(order).thenAccept(reply -> {
       if (reply.kind() == Kind.CONFLICT || reply.kind() == Kind.OVERLOADED) {
         blockingExecutor.execute(() -> start(child, bean, inUnit)); // which reports the reason
       } else {
@@ -209,7 +209,7 @@ public final class OnDemandChildren {
   /** Asks the registrar, for a name that was placed elsewhere or whose holder lacks the bean. */
   private void start(String child, SupervisedBean bean, boolean inUnit) {
     try {
-      var unused = operations
+      var _ = operations
           .startInCurrentSegment(
               ChildSpec.of(bean.type()).named(child).build(), newStartId(bean, inUnit))
           .whenComplete((result, failure) -> {

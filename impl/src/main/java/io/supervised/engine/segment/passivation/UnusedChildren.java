@@ -184,7 +184,7 @@ public final class UnusedChildren implements MemoryGuard.Relief {
     String name = child.plan().name();
     if (inFlight.add(name)) {
       // later calls wait, and go to the next activation
-      var unusedStage = child
+      var _ = child
           .holdForStop()
           .thenComposeAsync(saved -> end(child, unused, saved), blockingExecutor)
           .whenCompleteAsync(

@@ -24,14 +24,12 @@ public final class ConstraintText {
   private ConstraintText() {}
 
   public static String of(Constraint constraint) {
-    if (constraint instanceof OnNode on) {
-      return "on" + EQUALS + on.node();
-    } else if (constraint instanceof OnlyOn only) {
-      return "only" + EQUALS + only.node();
-    } else if (constraint instanceof WithLabels with) {
-      return "labels" + EQUALS + String.join(COMMA, new TreeSet<>(with.labels()));
-    }
-    return "near" + EQUALS + ((NearTo) constraint).child();
+    return switch (constraint) {
+      case OnNode on -> "on" + EQUALS + on.node();
+      case OnlyOn only -> "only" + EQUALS + only.node();
+      case WithLabels with -> "labels" + EQUALS + String.join(COMMA, new TreeSet<>(with.labels()));
+      default -> "near" + EQUALS + ((NearTo) constraint).child();
+    };
   }
 
   /**

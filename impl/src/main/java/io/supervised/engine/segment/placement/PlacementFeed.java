@@ -52,6 +52,7 @@ public final class PlacementFeed {
   }
 
   /** Whether the core has processed the latest placement. */
+  @SuppressWarnings("ReferenceEquality")
   public synchronized boolean isNewest(Placement known) {
     return known == published;
   }

@@ -167,7 +167,7 @@ class LambdaResultTest {
           return "own";
         },
         c -> {
-          var unused = c.owner();
+          var _ = c.owner();
           return yes() ? "own" : "other";
         });
     assertThat(queries)

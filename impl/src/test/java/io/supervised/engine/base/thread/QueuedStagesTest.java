@@ -28,7 +28,7 @@ class QueuedStagesTest {
   void only_a_wait_after_the_work_runs_the_stages_in_their_order() throws Exception {
     try (SingleWorker worker = new SingleWorker()) {
       worker.call(() -> {
-        var unused = queue(3, worker.pool());
+        var _ = queue(3, worker.pool());
         CompletableFuture<Boolean> last =
             worker.<Boolean>newFuture().completeAsync(() -> ran.add(3), worker.pool());
         QueuedStages.excludedFrom(

@@ -43,7 +43,7 @@ class TaskLocalTest {
   @Test
   void a_joined_or_helped_task_has_no_value() throws Exception {
     worker.call(() -> {
-      var unused = ForkJoinTask.adapt(this::look).fork();
+      var _ = ForkJoinTask.adapt(this::look).fork();
       ForkJoinTask<Boolean> joined = ForkJoinTask.adapt(this::look).fork();
       return user.with("ada", () -> {
         joined.join();
@@ -59,11 +59,11 @@ class TaskLocalTest {
     CompletableFuture<String> shared = new CompletableFuture<>();
     Semaphore looked = new Semaphore(0);
     // The completing thread blocks in the later stage, and so leaves the earlier one to the waiter.
-    var unused = shared.thenRun(() -> {
+    var _ = shared.thenRun(() -> {
       look();
       looked.release();
     });
-    var unusedToo = shared.thenRun(() -> {
+    var _ = shared.thenRun(() -> {
       if (Thread.currentThread().getName().equals("waiter")) {
         look();
       } else {
@@ -83,7 +83,7 @@ class TaskLocalTest {
     worker.call(() -> user.with("ada", () -> {
       IntStream.range(0, 20).parallel().forEach(each -> look());
       CompletableFuture<String> own = new CompletableFuture<>();
-      var unused = own.thenRun(this::look);
+      var _ = own.thenRun(this::look);
       return own.complete("");
     }));
     assertThat(seen).hasSize(21).containsOnly("ada null");

@@ -25,7 +25,7 @@ class WaitsTest {
     try (SingleWorker worker = new SingleWorker()) {
       CompletableFuture<String> future = worker.newFuture();
       assertThat(worker.call(() -> {
-            var unused = future.completeAsync(() -> "by the queued task", worker.pool());
+            var _ = future.completeAsync(() -> "by the queued task", worker.pool());
             return catchThrowable(() -> Waits.get(future, 50, MILLISECONDS));
           }))
           .isInstanceOf(TimeoutException.class);

@@ -317,7 +317,7 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
         try {
           Object result = instance.invoke(method, new Object[0]);
           if (result instanceof CompletionStage<?> stage) {
-            var unused = stage.whenComplete((value, thrown) -> events.add(
+            var _ = stage.whenComplete((value, thrown) -> events.add(
                 name + ": " + (thrown == null ? value : thrown.getClass().getSimpleName())));
           } else {
             events.add(name + ": " + result);

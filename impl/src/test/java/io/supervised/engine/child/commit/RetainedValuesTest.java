@@ -64,7 +64,7 @@ class RetainedValuesTest {
   /** Otherwise a call that overlaps the move to the newer release would answer without the value. */
   @Test
   void a_call_that_overlaps_the_stop_still_learns_of_the_value() throws Exception {
-    var unused = fixture.write(stateWithNote(), true);
+    var _ = fixture.write(stateWithNote(), true);
     fixture.start();
     fixture.begin("block");
     entered.await();

@@ -181,7 +181,7 @@ class TransactionalStateTest {
     await().atMost(SOON).until(() -> owner.localChildren().contains("ledger"));
     Child<Ledger> ledger = owner.child(Ledger.class, "ledger");
     ledger.proxy().book(Fault.NONE);
-    var unused = ledger.callAsync(child -> child.book(fault));
+    var _ = ledger.callAsync(child -> child.book(fault));
     await().atMost(SOON).until(() -> resumed.getNumberOfDependents() > 0);
     ClusterNode lost = owner.localNode();
     failure.accept(owner);

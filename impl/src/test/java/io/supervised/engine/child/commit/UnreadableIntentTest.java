@@ -39,7 +39,7 @@ class UnreadableIntentTest {
             StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
     LogCapture log = new LogCapture();
     try (ChildFixture fixture = ChildFixture.of(bean, Account::new)) {
-      var unused = fixture.write(
+      var _ = fixture.write(
           Ledger.EMPTY.withUnits(units -> units.withIntent(intent)).replaceIn(state), true);
       fixture.start();
       StateKeeper keeper = fixture.running().requireKeeper();

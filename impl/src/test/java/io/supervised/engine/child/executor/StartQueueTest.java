@@ -162,7 +162,7 @@ class StartQueueTest {
 
   private void assertConcurrent(int count, Runnable start) {
     StartQueue running = new StartQueue(1, threads, (millis, task) -> {
-      var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
     });
     AtomicInteger begun = new AtomicInteger();
     for (int i = 0; i < count; i++) {

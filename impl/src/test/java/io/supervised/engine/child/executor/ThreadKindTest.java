@@ -3,9 +3,7 @@ package io.supervised.engine.child.executor;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ThreadKindTest {
-
-  private static final int JAVA = Runtime.version().feature();
 
   @ParameterizedTest
   @EnumSource
@@ -33,12 +29,11 @@ class ThreadKindTest {
   }
 
   @Test
-  void auto_uses_virtual_threads_only_for_further_loops_and_if_nothing_pins_them()
-      throws Exception {
+  void auto_uses_virtual_threads_only_for_further_loops_and_if_nothing_pins_them() {
     ClassLoader parallel = new ParallelLoader(new ParallelLoader(null));
     assertThat(isVirtual(ThreadKind.AUTO.makers(parallel).calls())).isFalse();
     assertThat(isVirtual(ThreadKind.AUTO.makers(parallel).loops())).isFalse();
-    assertThat(isVirtual(furtherLoops(ThreadKind.AUTO, parallel))).isEqualTo(JAVA >= 24);
+    assertThat(isVirtual(furtherLoops(ThreadKind.AUTO, parallel))).isTrue();
     assertThat(isVirtual(furtherLoops(ThreadKind.AUTO, new ParallelLoader(new SerialLoader()))))
         .isFalse();
     assertThat(isVirtual(furtherLoops(ThreadKind.PLATFORM, parallel))).isFalse();
@@ -80,9 +75,7 @@ class ThreadKindTest {
   }
 
   @Test
-  void virtual_threads_are_used_on_request_but_only_for_calls_and_loops() throws Exception {
-    assertThat(ThreadKind.VIRTUAL.isAvailable()).isEqualTo(JAVA >= 21);
-    assumeTrue(JAVA >= 21, "this JVM has no virtual threads");
+  void virtual_threads_are_used_on_request_but_only_for_calls_and_loops() {
     ThreadKind.Makers makers = ThreadKind.VIRTUAL.makers(new SerialLoader());
     assertThat(isVirtual(makers.calls())).isTrue();
     assertThat(isVirtual(makers.loops())).isTrue();
@@ -98,13 +91,8 @@ class ThreadKindTest {
     return loops;
   }
 
-  private static boolean isVirtual(ThreadKind.ThreadMaker maker) throws Exception {
-    Thread thread = maker.make("any", () -> {});
-    if (JAVA < 21) {
-      return false;
-    }
-    Method isVirtualMethod = Thread.class.getMethod("isVirtual");
-    return (boolean) isVirtualMethod.invoke(thread);
+  private static boolean isVirtual(ThreadKind.ThreadMaker maker) {
+    return maker.make("any", () -> {}).isVirtual();
   }
 
   /** Has one lock for all classes, as the loaders of Payara do, and keeps it until it is released. */

@@ -169,7 +169,7 @@ class BacklogTest {
     assertThat(Ledger.of(RecordPages.inline(record, pages::get).record()).messages())
         .hasSize(1);
 
-    var unused = paged(paged(first)); // reuses the slot
+    var _ = paged(paged(first)); // reuses the slot
     assertThatThrownBy(() -> Ledger.of(record, pages::get, null)).hasMessageContaining("SUPV03514");
   }
 

@@ -198,6 +198,7 @@ class ExactValuesTest {
   }
 
   @Test
+  @SuppressWarnings("ReferenceEquality")
   void a_cycle_that_java_serialization_restores_is_kept() throws Exception {
     AtomicReference<Object> reference = new AtomicReference<>();
     reference.set(Arrays.asList(reference, 1));

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 enum JsonTool {
   JQ(Comparator.comparingInt(unusedKey -> 0)),
   JQ_SORTING(Comparator.naturalOrder()),
-  JAVASCRIPT(Comparator.comparing(
+  JAVASCRIPT(Comparator.comparingLong(
       key -> key.matches("0|[1-9]\\d{0,8}") ? Long.parseLong(key) : Long.MAX_VALUE));
 
   @SuppressWarnings("ImmutableEnumChecker") // stateless
@@ -77,21 +77,24 @@ enum JsonTool {
   }
 
   private String write(Object json) {
-    if (json instanceof Map<?, ?> members) {
-      return members.keySet().stream()
-          .map(String::valueOf)
-          .sorted(order)
-          .map(name -> write(name) + ":" + write(members.get(name)))
-          .collect(Collectors.joining(",", "{", "}"));
-    } else if (json instanceof List<?> elements) {
-      return elements.stream().map(this::write).collect(Collectors.joining(",", "[", "]"));
-    } else if (json instanceof String text) {
-      String encoded = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-      return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(encoded)) + '"';
-    } else if (json instanceof Double number) {
-      BigDecimal digits = BigDecimal.valueOf(number).stripTrailingZeros();
-      return Math.abs(number) < 1e21 ? digits.toPlainString() : digits.toString();
-    }
-    return String.valueOf(json);
+    return switch (json) {
+      case Map<?, ?> members ->
+        members.keySet().stream()
+            .map(String::valueOf)
+            .sorted(order)
+            .map(name -> write(name) + ":" + write(members.get(name)))
+            .collect(Collectors.joining(",", "{", "}"));
+      case List<?> elements ->
+        elements.stream().map(this::write).collect(Collectors.joining(",", "[", "]"));
+      case String text -> {
+        String encoded = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+        yield '"' + new String(JsonStringEncoder.getInstance().quoteAsString(encoded)) + '"';
+      }
+      case Double number -> {
+        BigDecimal digits = BigDecimal.valueOf(number).stripTrailingZeros();
+        yield Math.abs(number) < 1e21 ? digits.toPlainString() : digits.toString();
+      }
+      case null, default -> String.valueOf(json);
+    };
   }
 }

@@ -318,7 +318,7 @@ class WorkEndTableTest {
         List<Cell> loops =
             cells.values().stream().filter(cell -> cell.kind.isLoop()).toList();
         loops.forEach(cell -> node(b).host().stop(cell.name(), cell.first, StopReason.RESTART));
-        var unused = b.drain();
+        var _ = b.drain();
         awaitAll("stopping", cell -> live(b, cell).filter(LiveChild::isActive).isEmpty());
         leave(FaultInjection::cutOff);
       }

@@ -30,7 +30,7 @@ final class RawListener implements AutoCloseable {
       try {
         Socket socket = listening.accept();
         accepted.add(socket);
-        Thread unused = start(() -> handle(handler, socket));
+        Thread _ = start(() -> handle(handler, socket));
       } catch (IOException closed) {
         return;
       }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +48,7 @@ class AuthenticatingServerSocketTest {
         connect(new Socket(), server);
       }
       Socket caller = connect(sockets.client(), server);
-      Future<?> unused = node.submit(() -> caller.getOutputStream());
+      var _ = node.submit(() -> caller.getOutputStream());
       Socket first = server.accept();
       open.add(first);
       return first.getPort() == caller.getLocalPort();

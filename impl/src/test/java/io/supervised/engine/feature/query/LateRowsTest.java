@@ -139,9 +139,9 @@ class LateRowsTest {
     };
     Node node = DeliveryControl.node(holder).orElseThrow();
     try {
-      var unusedPartition = new NodePartition(node);
+      var _ = new NodePartition(node);
       await().atMost(SOON).until(() -> registry().view().members().size() == 1);
-      var unusedOutcome = holder.entities(Item.class).child(id).callAsync(item -> item.add(1));
+      var _ = holder.entities(Item.class).child(id).callAsync(item -> item.add(1));
       assertThat(held.tryAcquire(SOON.toSeconds(), SECONDS)).isTrue();
       NodePartition.dieWithOpenGridPorts(node); // saves the wait for the lease
       awaitFailover(id);

@@ -182,7 +182,7 @@ class OptimisticReadsTest {
       time.pause(millis);
       return null;
     });
-    var unused = unit.failIfOverdue(); // as when a participant asks
+    var _ = unit.failIfOverdue(); // as when a participant asks
     unit.seal(node);
     return null;
   }

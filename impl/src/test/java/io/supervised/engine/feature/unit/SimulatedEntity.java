@@ -154,7 +154,7 @@ final class SimulatedEntity {
       if (this != newest || terminated) {
         return CompletableFuture.completedStage(Optional.empty());
       } else if (lastWrite == null || !lastWrite.getNow(WriteOutcome.REPLICATED).isSafe()) {
-        var unused = write(lastRecord, false);
+        var _ = write(lastRecord, false);
       }
       Revision revision = revisions.current(token);
       boolean exists = EntityRecord.of(lastRecord) != EntityRecord.NONE;

@@ -101,7 +101,7 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
   public CompletionStage<Verdict> send(String entity, UnitRequest request) {
     CompletableFuture<Verdict> reply = replyWithin(world.patience());
     deliver(entity, reply, at -> {
-      var unused = at.receive(request)
+      var _ = at.receive(request)
           .whenComplete((verdict, thrown) -> at.node.answer(reply, verdict, thrown));
     });
     return reply;
@@ -120,7 +120,7 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
     while (alive && world.time.instant().isBefore(end)) {
       CompletableFuture<Optional<Observation>> reply = replyWithin(world.patience());
       deliver(entity, reply, at -> {
-        var unused = at.observe(withState).thenAccept(seen -> at.node.answer(reply, seen, null));
+        var _ = at.observe(withState).thenAccept(seen -> at.node.answer(reply, seen, null));
       });
       Optional<Observation> seen = Waits.join(reply.exceptionally(lost -> Optional.empty()));
       if (seen.isPresent()) {
@@ -257,7 +257,7 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
       try {
         Object result = instance.invoke(method, arguments);
         if (result instanceof CompletionStage<?> held) {
-          var unused = held.whenComplete(this::ended);
+          var _ = held.whenComplete(this::ended);
         } else {
           ended(result, null);
         }

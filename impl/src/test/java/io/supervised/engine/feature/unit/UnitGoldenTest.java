@@ -86,7 +86,7 @@ class UnitGoldenTest {
 
   private static List<?> vote() {
     UnitScope scope = scope();
-    var unused = scope.join("user/c");
+    var _ = scope.join("user/c");
     scope.changed(List.of(
         new ValueChange("user/c", "email", "a\nkey"), new ValueChange("user/c", "name", "")));
     return (List<?>) scope.vote("user/b", true, List.of(), "result").encode();

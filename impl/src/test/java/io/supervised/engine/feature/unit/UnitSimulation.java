@@ -130,7 +130,7 @@ final class UnitSimulation {
           second < MAX_CALM_SECONDS,
           () -> "no rest, with " + callers + " callers and the claims " + claims);
       for (Claim claim : claims) {
-        var unused = client.claims.releaseIfEnded(claim);
+        var _ = client.claims.releaseIfEnded(claim);
       }
       time.pause(1_000);
     }

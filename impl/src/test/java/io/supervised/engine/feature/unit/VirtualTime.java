@@ -61,7 +61,7 @@ final class VirtualTime implements InstantSource {
   }
 
   void after(long millis, Runnable task) {
-    var unused = schedule(TimeUnit.MILLISECONDS.toNanos(millis), task);
+    var _ = schedule(TimeUnit.MILLISECONDS.toNanos(millis), task);
   }
 
   /** Blocks the running task. */
@@ -208,7 +208,7 @@ final class VirtualTime implements InstantSource {
     }
 
     private void resumeAfter(long delayNanos) {
-      var unused = schedule(delayNanos, () -> ((Worker) currentThread()).switchTo(this));
+      var _ = schedule(delayNanos, () -> ((Worker) currentThread()).switchTo(this));
     }
 
     @Override

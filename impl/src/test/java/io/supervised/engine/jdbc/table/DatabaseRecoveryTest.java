@@ -166,7 +166,7 @@ class DatabaseRecoveryTest {
   void a_rejected_row_blocks_no_other_and_is_reported_without_its_content() throws Exception {
     Store store = start(source, LONG_TIMEOUT);
     database.execute("ALTER TABLE supervised_entry ALTER content VARBINARY(1000)");
-    var unused = store.write("large", Arrays.copyOf(OLD, 5_000));
+    var _ = store.write("large", Arrays.copyOf(OLD, 5_000));
     write(store, "small", OLD);
     awaitProblem(store, "store-rejected-rows");
     assertThat(stored()).containsOnlyKeys("small");

@@ -247,7 +247,7 @@ class StoreFaultsTest {
               (name, value) -> assertThat(found.get(name)).as(name).isEqualTo(value));
         }
         memory.put("last", TestFrames.running(1));
-        var unused = store.write("last", memory.get("last"));
+        var _ = store.write("last", memory.get("last"));
       } finally {
         store.close();
       }

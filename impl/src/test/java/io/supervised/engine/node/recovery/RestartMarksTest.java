@@ -24,7 +24,7 @@ class RestartMarksTest {
   void only_a_state_that_no_founder_had_is_reported_as_lost_and_only_once() {
     start(state(7, 5), OptionalLong.of(RESTART));
     start(state(7, 3), OptionalLong.of(RESTART));
-    var unused = map.replace(KEY, null, state(RESTART, 9));
+    var _ = map.replace(KEY, null, state(RESTART, 9));
     assertThat(marks().isLost(KEY, state(7, 5))).as("restored").isFalse();
     assertThat(marks().isLost(KEY, state(RESTART, 1))).as("written since").isFalse();
     assertThat(marks().isLost(KEY, state(7, 6))).isTrue();

@@ -283,7 +283,7 @@ class DirectWritesTest {
     write(STATE);
     grid.deliverAll();
     Runnable removal = () -> {
-      var unused = grid.owners.get(1).writes.remove(KEY, STATE).thenAccept(outcomes::add);
+      var _ = grid.owners.get(1).writes.remove(KEY, STATE).thenAccept(outcomes::add);
     };
     List<Runnable> steps = List.of(removal, () -> write(newer));
 

@@ -270,7 +270,7 @@ class MoveTest {
     assertRefused(a, "x", "b", IllegalArgumentException.class, "SUPV00061", "beside");
     a.terminateChild("beside");
     a.terminateChild("only");
-    var unused = b.drain();
+    var _ = b.drain();
     await()
         .atMost(SOON)
         .untilAsserted(() ->

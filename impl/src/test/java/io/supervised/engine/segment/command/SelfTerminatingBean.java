@@ -93,7 +93,7 @@ class SelfTerminatingBean {
   void destroyed() {
     if (self.arguments().contains("slow")) {
       try {
-        boolean unused = new CountDownLatch(1).await(SLOW.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = new CountDownLatch(1).await(SLOW.toMillis(), TimeUnit.MILLISECONDS);
       } catch (InterruptedException abandoned) {
         EVENTS.add(self.name() + " abandoned");
         Thread.currentThread().interrupt();
@@ -111,6 +111,7 @@ class SelfTerminatingBean {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public boolean is(Object candidate) {
       return candidate == made;
     }

@@ -166,7 +166,7 @@ class GroupShutdownTest {
   private void flush(
       AtomicReference<ClusterSupervisor> node, Class<? extends Stage> type, String to) {
     try {
-      var unused = requireNonNull(node.get()).child(type, to).call(Stage::take);
+      var _ = requireNonNull(node.get()).child(type, to).call(Stage::take);
     } catch (RuntimeException failure) {
       log.add("no flush to " + to + ": " + failure);
     }

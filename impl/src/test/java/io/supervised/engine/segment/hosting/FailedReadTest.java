@@ -119,8 +119,7 @@ class FailedReadTest {
         .atMost(SOON)
         .until(
             () -> {
-              var unused =
-                  parts.hosting.segments.change("item/x", segment -> segment.wake("item/x"));
+              var _ = parts.hosting.segments.change("item/x", segment -> segment.wake("item/x"));
               return parts.hosting.registry.read("item/x", Consistency.CACHED).orElse(null);
             },
             entry -> entry != null && !entry.work().isNone());

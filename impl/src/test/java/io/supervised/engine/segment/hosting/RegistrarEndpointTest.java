@@ -121,7 +121,7 @@ class RegistrarEndpointTest {
             Registrar.class.getMethod("terminate", String.class, UUID.class, boolean.class);
         CompletionStage<?> stage = (CompletionStage<?>)
             instance.invoke(terminate, new Object[] {child, new UUID(0, 1), true});
-        var unused = requireNonNull(stage).thenAccept(this::replied);
+        var _ = requireNonNull(stage).thenAccept(this::replied);
       } catch (ReflectiveOperationException impossible) {
         throw new LinkageError("no such order", impossible);
       }

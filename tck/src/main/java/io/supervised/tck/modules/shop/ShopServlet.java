@@ -42,7 +42,7 @@ public class ShopServlet extends HttpServlet {
     shop.call();
     stock.call();
     library.call();
-    var unused = stockReference
+    var _ = stockReference
         .callAsync(StockChild::call)
         .thenRun(() -> Logbook.record("shop: stage", () -> ModuleNames.requireThreadIn("shop")));
     ShopChild.Visit visit = shop.visit();

@@ -39,7 +39,7 @@ public class Opening {
   void open() {
     Logbook.record("early: startup bean", () -> {
       residents.forEach(Resident::call);
-      var unused = supervisor.child(Bell.class, "shopBell").call(Bell::ring);
+      var _ = supervisor.child(Bell.class, "shopBell").call(Bell::ring);
       return Objects.requireNonNull(transactions.getTransactionKey(), "its transaction");
     });
     Logbook.record("early: session bean of a child", buyer::answer);

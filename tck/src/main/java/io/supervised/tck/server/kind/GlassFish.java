@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
-/** GlassFish, and Payara Server, which is driven alike. */
+/** Eclipse GlassFish, with a domain for each node. */
 final class GlassFish implements ApplicationServer {
 
   private static final String DOMAIN = "d";
@@ -32,36 +32,16 @@ final class GlassFish implements ApplicationServer {
   private static final int ADMIN = 48;
   private static final int HTTP = 80;
 
-  private final String id;
-  private final String title;
-  private final String coordinates;
-  private final int oldestJava;
-
-  private GlassFish(String id, String title, String coordinates, int oldestJava) {
-    this.id = id;
-    this.title = title;
-    this.coordinates = coordinates;
-    this.oldestJava = oldestJava;
-  }
-
-  static GlassFish glassFish() {
-    return new GlassFish(
-        "glassfish", "GlassFish 8.0.0", "org.glassfish.main.distributions:glassfish:8.0.0:zip", 21);
-  }
-
-  static GlassFish payara() {
-    return new GlassFish(
-        "payara", "Payara Server 6.2025.9", "fish.payara.distributions:payara:6.2025.9:zip", 17);
-  }
+  private static final String VERSION = "8.0.0";
 
   @Override
   public String id() {
-    return id;
+    return "glassfish";
   }
 
   @Override
   public String title() {
-    return title;
+    return "GlassFish " + VERSION;
   }
 
   @Override
@@ -72,42 +52,27 @@ final class GlassFish implements ApplicationServer {
   }
 
   @Override
-  public int oldestJava() {
-    return oldestJava;
-  }
-
-  @Override
   public Map<Check, String> limits() {
-    Map<Check, String> limits = new HashMap<>(Map.of(
+    return Map.of(
         Check.HEALTH,
         Server.NOT_OBSERVED,
         Check.TELEMETRY,
         Server.NOT_OBSERVED,
         Check.DATABASE,
-        Server.NO_DATABASE));
-    if (id.equals("glassfish")) {
-      limits.put(
-          Check.MODULES,
-          "an EAR with supervised beans in several modules is refused (`SUPV07024`); keep them in one");
-    }
-    return limits;
+        Server.NO_DATABASE,
+        Check.MODULES,
+        "an EAR with supervised beans in several modules is refused (`SUPV07024`); keep them in one");
   }
 
   @Override
   public String keeps() {
     return "The server's AutoDeployer thread can retain an undeployed class loader through Jersey's"
-        + " injection manager in a thread-local variable. Up to JDK 23, a thread of a managed executor"
-        + " retains the application that caused its start.";
+        + " injection manager in a thread-local variable.";
   }
 
   @Override
   public Optional<String> executor() {
     return Optional.of("java:comp/DefaultManagedExecutorService");
-  }
-
-  @Override
-  public boolean hasFaultTolerance() {
-    return id.equals("payara");
   }
 
   @Override
@@ -121,7 +86,9 @@ final class GlassFish implements ApplicationServer {
   }
 
   private Path distribution() {
-    return ServerFiles.unpacked(Maven.artifact(coordinates), id);
+    return ServerFiles.unpacked(
+        Maven.artifact("org.glassfish.main.distributions:glassfish:" + VERSION + ":zip"),
+        "glassfish");
   }
 
   @Override
@@ -199,16 +166,10 @@ final class GlassFish implements ApplicationServer {
     Files.writeString(domain, text);
   }
 
-  /** A new domain listens on all interfaces. That of Payara also starts Hazelcast, and reports its use to the vendor. */
+  /** A new domain listens on all interfaces. */
   static String onLoopback(String domain) {
-    String grid = "hazelcast-config-specific-configuration";
-    String report = "phone-home-runtime-configuration";
-    String text = domain.contains("<" + report)
-        ? domain
-        : domain.replace("<" + grid, "<" + report + "/><" + grid);
-    text = withAttribute(text, grid + "|" + report, "enabled", "false");
     // The server would add a missing JMS service at its start.
-    text = text.replaceAll(
+    String text = domain.replaceAll(
         "(?s)<config\\s(?:(?!<jms-service|</config>).)*+(?=</config>)",
         "$0" + Matcher.quoteReplacement(JMS));
     text = text.replace(";AUTO_SERVER=TRUE", ""); // H2 would open a port on all interfaces

@@ -30,25 +30,23 @@ final class JavaSe implements Server {
   private final String id;
   private final String title;
   private final String main;
-  private final int oldestJava;
   private final boolean hasConfig;
   private @Nullable List<String> resolved;
 
-  JavaSe(String id, String title, String main, int oldestJava) {
-    this(id, title, main, oldestJava, true);
+  JavaSe(String id, String title, String main) {
+    this(id, title, main, true);
   }
 
-  private JavaSe(String id, String title, String main, int oldestJava, boolean hasConfig) {
+  private JavaSe(String id, String title, String main, boolean hasConfig) {
     this.hasConfig = hasConfig;
     this.id = id;
     this.title = title;
     this.main = main;
-    this.oldestJava = oldestJava;
   }
 
   /** A runtime without any MicroProfile Config, that is started where nothing can be written. */
   static JavaSe withoutConfig(String id, String title, String main) {
-    return new JavaSe(id, title, main, 17, false);
+    return new JavaSe(id, title, main, false);
   }
 
   @Override
@@ -66,11 +64,6 @@ final class JavaSe implements Server {
     return "`supervised-cdi-extension` and `jakarta.transaction-api`"
         + (hasConfig ? " and an implementation of MicroProfile Config" : "")
         + " on the class path";
-  }
-
-  @Override
-  public int oldestJava() {
-    return oldestJava;
   }
 
   @Override

@@ -18,20 +18,17 @@ import java.util.Optional;
 /** Payara Micro, with its own cluster off or on. */
 final class PayaraMicro implements ApplicationServer {
 
+  private static final String VERSION = "7.2026.12";
   private static final String ADDED = "not tested: the server takes applications only at its start";
 
   /** Above the first port of a server. */
   private static final int HAZELCAST = 50;
 
   private final String id;
-  private final String version;
-  private final int oldestJava;
   private final boolean hazelcast;
 
-  PayaraMicro(String id, String version, int oldestJava, boolean hazelcast) {
+  PayaraMicro(String id, boolean hazelcast) {
     this.id = id;
-    this.version = version;
-    this.oldestJava = oldestJava;
     this.hazelcast = hazelcast;
   }
 
@@ -42,17 +39,12 @@ final class PayaraMicro implements ApplicationServer {
 
   @Override
   public String title() {
-    return "Payara Micro " + version + (hazelcast ? " (with Hazelcast)" : "");
+    return "Payara Micro " + VERSION + (hazelcast ? " (with Hazelcast)" : "");
   }
 
   @Override
   public String howToAdd() {
     return "`supervised-cdi-extension` as a dependency of the WAR";
-  }
-
-  @Override
-  public int oldestJava() {
-    return oldestJava;
   }
 
   @Override
@@ -94,7 +86,7 @@ final class PayaraMicro implements ApplicationServer {
   }
 
   private Path jar() {
-    return Maven.artifact("fish.payara.extras:payara-micro:" + version + ":jar");
+    return Maven.artifact("fish.payara.extras:payara-micro:" + VERSION + ":jar");
   }
 
   @Override

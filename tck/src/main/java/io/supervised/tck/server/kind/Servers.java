@@ -16,24 +16,22 @@ public final class Servers {
   public static List<Server> all() {
     String main = Main.class.getName();
     return List.of(
-        new JavaSe("weld-5", "Weld SE 5.1.7.Final", main, 17),
+        new JavaSe("weld-5", "Weld SE 5.1.7.Final", main),
         JavaSe.withoutConfig(
             "weld-5-plain",
             "Weld SE 5.1.7.Final without MicroProfile Config, started in a folder without the right to write",
             main),
-        new JavaSe("weld-6", "Weld SE 6.0.4.Final", main, 17),
-        new JavaSe("openwebbeans-4", "OpenWebBeans SE 4.0.3", main, 17),
-        new JavaSe("helidon-4", "Helidon MP 4.3.0", "io.helidon.microprofile.cdi.Main", 21),
+        new JavaSe("weld-6", "Weld SE 6.0.5.Final", main),
+        new JavaSe("weld-7", "Weld SE 7.0.1.Final", main),
+        new JavaSe("openwebbeans-4", "OpenWebBeans SE 4.1.1", main),
+        new JavaSe("helidon-4", "Helidon MP 4.4.0", "io.helidon.microprofile.cdi.Main"),
         new Quarkus(),
         new WildFly("wildfly", "standalone.xml"),
         new WildFly("wildfly-ha", "standalone-ha.xml"),
         new OpenLiberty(),
-        new PayaraMicro("payara-micro", "6.2025.10", 17, false),
-        new PayaraMicro("payara-micro-hazelcast", "6.2025.10", 17, true),
-        new PayaraMicro("payara-micro-7", "7.2026.11", 21, false),
-        GlassFish.payara(),
-        GlassFish.glassFish(),
-        new TomEe());
+        new PayaraMicro("payara-micro", false),
+        new PayaraMicro("payara-micro-hazelcast", true),
+        new GlassFish());
   }
 
   /**

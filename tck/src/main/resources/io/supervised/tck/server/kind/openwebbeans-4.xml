@@ -9,17 +9,17 @@
     <dependency>
       <groupId>org.apache.openwebbeans</groupId>
       <artifactId>openwebbeans-se</artifactId>
-      <version>4.0.3</version>
+      <version>4.1.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.openwebbeans</groupId>
       <artifactId>openwebbeans-impl</artifactId>
-      <version>4.0.3</version>
+      <version>4.1.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.openwebbeans</groupId>
       <artifactId>openwebbeans-spi</artifactId>
-      <version>4.0.3</version>
+      <version>4.1.1</version>
     </dependency>
     <dependency>
       <groupId>jakarta.enterprise</groupId>
@@ -39,7 +39,7 @@
     <dependency>
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config-core</artifactId>
-      <version>3.17.2</version>
+      <version>4.3.1</version>
     </dependency>
     <dependency>
       <groupId>jakarta.transaction</groupId>

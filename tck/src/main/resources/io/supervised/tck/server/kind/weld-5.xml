@@ -14,7 +14,7 @@
     <dependency>
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
-      <version>3.17.2</version>
+      <version>4.3.1</version>
     </dependency>
     <dependency>
       <groupId>jakarta.transaction</groupId>

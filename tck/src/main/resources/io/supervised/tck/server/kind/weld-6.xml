@@ -9,12 +9,12 @@
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
-      <version>6.0.4.Final</version>
+      <version>6.0.5.Final</version>
     </dependency>
     <dependency>
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
-      <version>3.17.2</version>
+      <version>4.3.1</version>
     </dependency>
     <dependency>
       <groupId>jakarta.transaction</groupId>

@@ -12,14 +12,12 @@ class GlassFishTest {
         <network-listeners><network-listener port="1"/></network-listeners>
         <iiop-listener port="2" address="0.0.0.0"/>
         <property value="jdbc:h2:timers;AUTO_SERVER=TRUE"/>
-        <hazelcast-config-specific-configuration/>
         """;
 
     assertThat(GlassFish.onLoopback(stock)).isEqualTo("""
         <network-listeners><network-listener address="127.0.0.1" port="1"/></network-listeners>
         <iiop-listener address="127.0.0.1" port="2"/>
         <property value="jdbc:h2:timers"/>
-        <phone-home-runtime-configuration enabled="false"/><hazelcast-config-specific-configuration enabled="false"/>
         """);
   }
 

@@ -11,13 +11,11 @@ public final class FailureText {
   private FailureText() {}
 
   public static String of(Throwable failure) {
-    if (failure instanceof UncheckedIOException wrapper && wrapper.getCause() != null) {
-      return of(wrapper.getCause());
-    } else if (failure instanceof AccessDeniedException denied) {
-      return "permission denied for " + denied.getFile();
-    } else if (failure instanceof IOException) {
-      return failure.toString(); // the message alone is often just a path
-    }
-    return SqlErrors.describe(failure);
+    return switch (failure) {
+      case UncheckedIOException wrapper when wrapper.getCause() != null -> of(wrapper.getCause());
+      case AccessDeniedException denied -> "permission denied for " + denied.getFile();
+      case IOException _ -> failure.toString(); // the message alone is often just a path
+      default -> SqlErrors.describe(failure);
+    };
   }
 }

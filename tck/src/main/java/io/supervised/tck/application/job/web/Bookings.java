@@ -49,7 +49,7 @@ public class Bookings implements JobHandler<String, String> {
       case "new" -> books.requiresNew(work);
       case "user" -> books.byUser(work);
       case "container" -> accountant.get().book(work);
-      case "bean" -> auditor.get().book(work);
+      case "bean", "context" -> auditor.get().book(work, form.equals("context"));
       default -> throw new IllegalArgumentException("no such form: " + form);
     }
   }
