@@ -10,7 +10,7 @@
 
   <properties>
     <supervised.version>0.1.0-SNAPSHOT</supervised.version>
-    <quarkus.version>3.33.2</quarkus.version>
+    <quarkus.version>3.40.2.1</quarkus.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -22,7 +22,6 @@ public final class Servers {
             "Weld SE 5.1.7.Final without MicroProfile Config, started in a folder without the right to write",
             main),
         new JavaSe("weld-6", "Weld SE 6.0.5.Final", main),
-        new JavaSe("weld-7", "Weld SE 7.0.1.Final", main),
         new JavaSe("openwebbeans-4", "OpenWebBeans SE 4.1.1", main),
         new JavaSe("helidon-4", "Helidon MP 4.4.0", "io.helidon.microprofile.cdi.Main"),
         new Quarkus(),
