@@ -101,7 +101,7 @@ final class ShopWar {
         .map(Path::toString)
         .collect(joining(File.pathSeparator));
     List<String> arguments = new ArrayList<>(
-        List.of("-proc:none", "--release", "17", "-cp", classPath, "-d", classes.toString()));
+        List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
     files(sources).forEach(source -> arguments.add(source.toString()));
     assertThat(ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, arguments.toArray(String[]::new)))
