@@ -2,19 +2,18 @@ package io.supervised.cdi.transaction;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.supervised.ClusterNode;
 import io.supervised.Entities;
 import io.supervised.Keep;
-import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
 import io.supervised.event.NodeUp;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
@@ -23,8 +22,10 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,15 +97,6 @@ class InterruptedObserverTest {
     }
   }
 
-  /** A node waits for its observers after its children have stopped. */
-  @Supervised
-  static class Departure {
-    @PreDestroy
-    void stop() {
-      release.release();
-    }
-  }
-
   private static void write(Booked event) throws Exception {
     rows.insert(event.row());
     if (!event.row().equals("whole")) {
@@ -143,12 +135,25 @@ class InterruptedObserverTest {
 
   @Test
   void a_notification_that_ends_during_the_shutdown_commits() throws InterruptedException {
-    try (Application application = start("1m", Ledger.class, Projection.class, Departure.class)) {
+    CompletableFuture<Void> released;
+    try (Application application = start("1m", Ledger.class, Projection.class)) {
       application.get(Projection.class).book("late", true);
       waiting.await();
+      released = CompletableFuture.runAsync(
+          InterruptedObserverTest::releaseOnceAwaited, task -> new Thread(task).start());
     }
 
+    assertThat(released).succeedsWithin(SOON);
     assertThat(rows.committed()).containsExactly("late");
+  }
+
+  private static void releaseOnceAwaited() {
+    await()
+        .atMost(SOON)
+        .until(() -> Thread.getAllStackTraces().values().stream()
+            .flatMap(Stream::of)
+            .anyMatch(frame -> frame.getMethodName().equals("awaitObservers")));
+    release.release();
   }
 
   @ParameterizedTest

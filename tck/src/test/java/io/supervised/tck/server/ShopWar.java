@@ -100,8 +100,8 @@ final class ShopWar {
     String classPath = Stream.concat(Archives.libraries().stream(), provided)
         .map(Path::toString)
         .collect(joining(File.pathSeparator));
-    List<String> arguments = new ArrayList<>(
-        List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
     files(sources).forEach(source -> arguments.add(source.toString()));
     assertThat(ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, arguments.toArray(String[]::new)))
