@@ -21,6 +21,7 @@ import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.cdi.transaction.TransactionGuards;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionalBeans;
+import io.supervised.cdi.transaction.UserTransactionDecorator;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
@@ -63,6 +64,9 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
         TransactionInterceptor.class.getName());
     event.addAnnotatedType(
         container.createAnnotatedType(UnitInterceptor.class), UnitInterceptor.class.getName());
+    event.addAnnotatedType(
+        container.createAnnotatedType(UserTransactionDecorator.class),
+        UserTransactionDecorator.class.getName());
     Stream.concat(RunInterceptors.ALL.stream(), TransactionGuards.BEANS.stream())
         .forEach(
             type -> event.addAnnotatedType(container.createAnnotatedType(type), type.getName()));

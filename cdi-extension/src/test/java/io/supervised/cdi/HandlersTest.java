@@ -14,16 +14,22 @@ import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.ejb.EJBContext;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.concurrent.Asynchronous;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.SessionScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.Typed;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptors;
+import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.UserTransaction;
 import java.io.Serializable;
 import java.lang.annotation.Retention;
@@ -34,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -314,6 +321,71 @@ class HandlersTest {
   }
 
   @Declared
+  @SuppressWarnings("BanJNDI")
+  static class Locating extends Demarcating {
+    static <T> T locate(Class<T> type) throws NamingException {
+      return type.cast(new InitialContext().lookup("java:comp/EJBContext"));
+    }
+
+    @Override
+    void begin() throws Exception {
+      locate(EJBContext.class).getUserTransaction().begin();
+    }
+  }
+
+  @Declared
+  static class Supplying extends Demarcating {
+    @Override
+    void begin() throws Exception {
+      Supplier<UserTransaction> source = Transactions::find;
+      source.get().begin();
+    }
+  }
+
+  @Declared
+  static class Constant extends Demarcating {
+    static final UserTransaction ONLY = Transactions.find();
+
+    @Override
+    void begin() throws Exception {
+      ONLY.begin();
+    }
+  }
+
+  static class Demarcator {
+    @AroundInvoke
+    Object around(InvocationContext call) throws Exception {
+      Transactions.find().begin();
+      return call.proceed();
+    }
+  }
+
+  @Declared
+  static class Intercepted extends Demarcating {
+    @Override
+    @Interceptors(Demarcator.class)
+    void begin() {}
+  }
+
+  record Saved() {}
+
+  @Declared
+  @SuppressWarnings("NullAway.Init")
+  static class Firing extends Demarcating {
+    @Inject
+    Event<Saved> events;
+
+    @Override
+    void begin() {
+      events.fire(new Saved());
+    }
+
+    void observe(@Observes Saved event) throws Exception {
+      Transactions.find().begin();
+    }
+  }
+
+  @Declared
   static class Injecting extends Demarcating {
     @Override
     void begin() throws Exception {
@@ -351,6 +423,11 @@ class HandlersTest {
             Transactions.class,
             LookingUp.class,
             Caching.class,
+            Locating.class,
+            Supplying.class,
+            Constant.class,
+            Intercepted.class,
+            Firing.class,
             Injecting.class,
             Accepting.class,
             NoTask.class)
@@ -370,7 +447,12 @@ class HandlersTest {
         .containsPattern("SUPV08966.*Hidden")
         .containsPattern("SUPV08967.*RestrictedSession")
         .containsPattern("SUPV08609.*LookingUp reaches .*LookingUp.begin")
-        .containsPattern("SUPV08609.*Caching reaches .*beginCached")
+        .containsPattern("SUPV08609.*Caching reaches .*beginCached.*JNDI in .*find")
+        .containsPattern("SUPV08609.*Locating reaches")
+        .containsPattern("SUPV08609.*Supplying reaches")
+        .containsPattern("SUPV08609.*Constant reaches .*the constant ONLY")
+        .containsPattern("SUPV08609.*Intercepted reaches .*around")
+        .containsPattern("SUPV08609.*Firing reaches .*observe")
         .doesNotContain("Injecting", "Accepting")
         .containsPattern("no task: .*NoTask");
   }

@@ -161,7 +161,7 @@ public final class CodeInspection {
   public List<String> inspectHandlers(Collection<Class<?>> handlers) {
     CallGraph graph = new CallGraph(classes, ApplicationClasses.of(handlers));
     return handlers.stream()
-        .flatMap(handler -> new LookedUpTransactions(graph)
+        .flatMap(handler -> new LookedUpTransactions(graph, classes)
             .from(
                 handler,
                 Declarations.handlerMethodsOf(handler)

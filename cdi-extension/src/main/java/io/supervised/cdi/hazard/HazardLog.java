@@ -88,9 +88,9 @@ interface HazardLog extends BasicLogger {
   @Message(
       id = 8609,
       value =
-          "The handler %s reaches %s, which begins a transaction with a %s from JNDI. An attempt that is cancelled or timed out could still commit it."
-              + " Inject that object into a field with @Resource instead")
-  String lookedUpTransaction(String handler, String place, String type);
+          "The handler %s reaches %s, which begins a transaction with a %s from %s. An attempt that is cancelled or timed out could still commit it."
+              + " Replace that lookup by a field with @Resource")
+  String lookedUpTransaction(String handler, String place, String type, String origin);
 
   @Message(
       id = 8734,

@@ -172,14 +172,7 @@ final class ThreadStarts {
 
   /** The asynchronous observers that fit the declared type of an event, or all if that type is unknown. */
   private List<Executable> observersOf(Site firing) {
-    Class<?> event = ValueFlow.operand(firing, 0)
-        .flatMap(source -> CallGraph.fieldOf(source.in(), source.step()).stream())
-        .<Class<?>>map(field -> field.getGenericType() instanceof ParameterizedType type
-                && type.getActualTypeArguments()[0] instanceof Class<?> plain
-            ? plain
-            : Object.class)
-        .findAny()
-        .orElse(Object.class);
+    Class<?> event = eventOf(firing);
     return beans.stream()
         .flatMap(graph::methodsOf)
         .filter(method -> Stream.of(method.getParameters())
@@ -187,6 +180,18 @@ final class ThreadStarts {
                 && (each.getType().isAssignableFrom(event)
                     || event.isAssignableFrom(each.getType()))))
         .toList();
+  }
+
+  /** The type that the field of a fired event declares; {@code Object} if that is unknown. */
+  static Class<?> eventOf(Site firing) {
+    return ValueFlow.operand(firing, 0)
+        .flatMap(source -> CallGraph.fieldOf(source.in(), source.step()).stream())
+        .<Class<?>>map(field -> field.getGenericType() instanceof ParameterizedType type
+                && type.getActualTypeArguments()[0] instanceof Class<?> plain
+            ? plain
+            : Object.class)
+        .findAny()
+        .orElse(Object.class);
   }
 
   /** Whether a function among these values, or within them, can call a child. */

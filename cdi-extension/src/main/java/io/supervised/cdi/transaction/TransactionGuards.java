@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the transactions of all beans to the {@link CommitGuard}, as does {@link GuardedResource}. */
+/** Reports the transactions of all beans to the {@link CommitGuard}, as do {@link GuardedResource} and {@link UserTransactionDecorator}. */
 public final class TransactionGuards {
 
   public static final List<Class<?>> BEANS = List.of(AroundMethod.class, AtBegin.class);

@@ -255,7 +255,8 @@ class ServerTest {
   @Shows(Check.TRANSACTION)
   @Proves("job-transactions: a cancelled or failed attempt commits nothing on a server")
   void an_attempt_that_does_not_count_commits_nothing() {
-    List.of("required", "new", "user").forEach(this::assertCommitsOnlyBeforeCancellation);
+    List.of("required", "new", "user", "instance")
+        .forEach(this::assertCommitsOnlyBeforeCancellation);
     var _ = books(a, "import", "orders");
     Eventually.holds(() -> assertThat(linesOf("orders")).isEqualTo("attempt 2"));
   }

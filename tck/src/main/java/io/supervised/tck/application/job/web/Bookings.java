@@ -47,7 +47,7 @@ public class Bookings implements JobHandler<String, String> {
     switch (form) {
       case "required" -> books.required(work);
       case "new" -> books.requiresNew(work);
-      case "user" -> books.byUser(work);
+      case "user", "instance" -> books.byUser(work, form.equals("instance"));
       case "container" -> accountant.get().book(work);
       case "bean", "context" -> auditor.get().book(work, form.equals("context"));
       default -> throw new IllegalArgumentException("no such form: " + form);

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -31,6 +32,9 @@ public class Books {
 
   @Inject
   UserTransaction user;
+
+  @Inject
+  Instance<UserTransaction> users;
 
   /** Within a transaction, the line appears only if that commits. */
   public void insert(String job, String text) {
@@ -61,12 +65,13 @@ public class Books {
   }
 
   /** Commits even if the work has failed. */
-  public void byUser(Work work) throws Exception {
-    user.begin();
+  public void byUser(Work work, boolean throughInstance) throws Exception {
+    UserTransaction transaction = throughInstance ? users.get() : user;
+    transaction.begin();
     try {
       work.run();
     } finally {
-      user.commit();
+      transaction.commit();
     }
   }
 }
