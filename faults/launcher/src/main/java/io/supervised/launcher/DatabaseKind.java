@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 public enum DatabaseKind {
   POSTGRESQL("jdbc:postgresql://%s:%d/postgres?user=test", "initdb"),
   MARIADB(
-      "jdbc:mariadb://%s:%d/test?user=root&createDatabaseIfNotExist=true", "mariadb-install-db"),
+      "jdbc:mariadb://%s:%d/test?user=root&createDatabaseIfNotExist=true&sslMode=disable",
+      "mariadb-install-db"),
   MYSQL(
       "jdbc:mysql://%s:%d/test?user=root&createDatabaseIfNotExist=true&sslMode=DISABLED", "mysqld");
 
