@@ -76,12 +76,12 @@ final class FaultMaker {
     int first = count >= 5 && random.nextBoolean() ? (count + 3) / 2 : 1;
     List<Integer> ends =
         new ArrayList<>(IntStream.rangeClosed(first, count).boxed().toList());
-    int node = ends.remove(/* index= */ random.nextInt(ends.size()));
+    int node = ends.remove(/* index */ random.nextInt(ends.size()));
     int[] ports = {Link.ALL_PORTS, options.port(), options.port() + NodePorts.LIFE_OFFSET};
     int port = ports[random.nextInt(ports.length)];
     Set<Link> links = new LinkedHashSet<>();
     for (int left = count >= 5 ? times(2) : 1; left > 0 && !ends.isEmpty(); left--) {
-      Link link = new Link(node, ends.remove(/* index= */ random.nextInt(ends.size())), port);
+      Link link = new Link(node, ends.remove(/* index */ random.nextInt(ends.size())), port);
       links.addAll(random.nextBoolean() ? List.of(link) : List.of(link, link.back()));
     }
     return new NetworkFault.BrokenLinks(
