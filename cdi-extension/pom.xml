@@ -469,35 +469,5 @@
         <forkCount>3</forkCount>
       </properties>
     </profile>
-    <!-- .ci/programs: the tests run on the jars of the commit programs.release instead of this checkout's classes -->
-    <profile>
-      <id>programs</id>
-      <properties>
-        <programs.jars>${project.basedir}/../.previous-release/${programs.release}</programs.jars>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <useModulePath>false</useModulePath>
-              <!-- This folder has no classes. -->
-              <classesDirectory>${programs.jars}</classesDirectory>
-              <classpathDependencyExcludes>
-                <exclude>io.supervised:supervised-api</exclude>
-                <exclude>io.supervised:supervised-impl</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathElements>
-                <element>${programs.jars}/supervised-api.jar</element>
-                <element>${programs.jars}/supervised-impl.jar</element>
-                <element>${programs.jars}/supervised-cdi-extension.jar</element>
-                <!-- The exclusion also removes the test helpers. -->
-                <element>${project.basedir}/../impl/target/supervised-impl-${project.version}-tests.jar</element>
-              </additionalClasspathElements>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

@@ -108,21 +108,18 @@ class AmbiguousCodeTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It undoes only a part of a failed run.")
   void a_retried_entity_remembers_that_it_has_paid() throws Exception {
     supervisor.entities(Booking.class).get(payer).confirm(payer, payee);
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It undoes only a part of a failed run.")
   void a_retried_entity_resumes_its_loop() throws Exception {
     supervisor.entities(Booking.class).get(payer).payInstalments(payer, payee);
     assertMoved(30);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It undoes only a part of a failed run.")
   void a_fallback_skips_the_optional_step_after_a_payment() throws Exception {
     Booking booking = supervisor.entities(Booking.class).get(payer);
     assertThat(booking.confirmByMail(payer, payee)).isEqualTo("not mailed");
@@ -131,7 +128,6 @@ class AmbiguousCodeTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It undoes only a part of a failed run.")
   void an_interceptor_turns_a_failure_after_a_payment_into_a_result() throws Exception {
     Booking booking = supervisor.entities(Booking.class).get(payer);
     assertThat(booking.tryToConfirm(payer, payee)).isFalse();
@@ -168,7 +164,6 @@ class AmbiguousCodeTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It undoes only a part of a failed run.")
   void a_retried_entity_remembers_that_a_child_without_state_has_charged() throws Exception {
     supervisor.entities(Subscription.class).get(payer).renew(payer);
     assertThat(Gateway.CHARGES.get(payer)).hasToString("charged");
@@ -188,7 +183,6 @@ class AmbiguousCodeTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It refuses a keyed batch that has grown.")
   void a_keyed_batch_runs_again_with_a_further_account(Fees fees) {
     fees.collect("May", payer);
     fees.collect("May", payer, payee);
@@ -196,7 +190,6 @@ class AmbiguousCodeTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It refuses a keyed batch that has grown.")
   void a_keyed_batch_begins_with_its_new_account_and_meets_a_conflict(Fees fees) throws Exception {
     fees.collect("May", payee);
     inConflict(() -> fees.collect("May", payer, payee));

@@ -96,7 +96,6 @@ class ArgumentsTest extends Programs {
   private final Line line = batch.add(payer, payee);
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It resets the changes of other threads.")
   void another_thread_marks_another_line_of_the_batch(Importer importer) throws Exception {
     Line other = batch.add(payer, payee);
     inConflict(() -> importer.book(line), () -> other.booked = true);
@@ -105,7 +104,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It resets the changes of other threads.")
   void a_unit_marks_its_own_line_while_another_thread_marks_another(Importer importer)
       throws Exception {
     Line other = batch.add(payer, payee);
@@ -115,7 +113,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It resets the changes of other threads.")
   void another_thread_adds_a_remark_under_a_lock(Importer importer) throws Exception {
     inConflict(() -> importer.book(line), () -> {
       synchronized (batch) {
@@ -127,7 +124,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It resets the changes of other threads.")
   void a_batch_grows_while_a_unit_reads_its_fee(Importer importer) throws Exception {
     inConflict(() -> importer.bookWithFee(line), () -> batch.add(payer, payee));
     assertThat(batch.lines).hasSize(2);
@@ -135,7 +131,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It reports the changes of other threads.")
   void another_thread_counts_the_progress_of_the_batch(Importer importer) throws Exception {
     inConflict(() -> importer.book(line), batch.progress::incrementAndGet);
     assertThat(batch.progress).hasValue(1);
@@ -143,7 +138,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It resets the changes of other threads.")
   void workers_book_and_mark_the_lines_of_one_batch(Importer importer) throws Exception {
     for (int number = 1; number < 20; number++) {
       batch.add(payer + "-" + number, payee);
@@ -174,7 +168,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It reads all that an argument refers to.")
   void a_large_collection_that_the_unit_ignores_is_not_loaded(Importer importer) {
     LazyHistory history = new LazyHistory();
     batch.history = history;
@@ -185,7 +178,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It repeats no unit whose argument has a reader.")
   void a_batch_holds_a_reader_that_the_unit_ignores(Importer importer) throws Exception {
     batch.source = new StringReader("next");
     inConflict(() -> importer.book(line));
@@ -194,7 +186,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not reset arguments.")
   void a_unit_changes_a_field_of_its_argument_once(Importer importer) throws Exception {
     inConflict(() -> importer.bookWithDiscount(line));
     assertThat(line.cents).isEqualTo(9);
@@ -202,7 +193,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not reset arguments.")
   void a_unit_marks_the_lines_that_it_books(Importer importer) throws Exception {
     batch.add(payer, payee);
     inConflict(() -> importer.bookRest(batch));
@@ -288,7 +278,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not reset arguments.")
   void a_unit_removes_an_item_from_the_map_of_a_record(Till till) throws Exception {
     Basket basket = new Basket(new HashMap<>(Map.of("tea", 3L, "cake", 4L)));
     inConflict(() -> till.payItem(payer, payee, basket, "tea"));
@@ -297,7 +286,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not reset arguments.")
   void a_unit_drains_its_queue(Till till) throws Exception {
     Queue<Long> amounts = new ArrayDeque<>(List.of(1L, 2L, 3L));
     inConflict(() -> till.drain(payer, payee, amounts));
@@ -306,7 +294,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not reset arguments.")
   void a_unit_writes_its_receipt_once(Till till) throws Exception {
     StringBuilder receipt = new StringBuilder("tea: ");
     inConflict(() -> till.payAndPrint(payer, payee, receipt));
@@ -315,7 +302,6 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not reset arguments.")
   void a_unit_spends_a_voucher_through_an_interface(Till till) throws Exception {
     inConflict(() -> till.payLess(payer, payee, new Voucher()));
     assertMoved(6);

@@ -196,7 +196,6 @@ class CallersTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its units overtake an interrupted call.")
   void a_later_call_of_a_unit_cleans_up_after_an_interrupted_call(Reception reception)
       throws Exception {
     assertThat(isTakenAfterInterruption(vacating -> reception.refundAndCancel(payer, vacating)))

@@ -8,7 +8,6 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.inject.ConfigExtension;
 import io.smallrye.faulttolerance.FaultToleranceExtension;
-import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.TimeFactor;
@@ -50,9 +49,6 @@ final class Deployment
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.TYPE)
   @interface MayWarn {}
-
-  /** The commit of the earlier release on the class path, or the empty text for this checkout. */
-  static final String RELEASE = System.getProperty("programs.release", "");
 
   static final Duration PATIENCE = TimeFactor.seconds(30);
 
@@ -109,11 +105,6 @@ final class Deployment
             .filter(type -> !type.isInterface() && type.getAnnotations().length > 0)
             .toArray(Class<?>[]::new))
         .initialize();
-    assertThat(List.of(Supervisor.class, SupervisedExtension.class))
-        .allSatisfy(type -> assertThat(
-                type.getProtectionDomain().getCodeSource().getLocation().getPath())
-            .as("the origin of %s", type)
-            .contains(RELEASE));
     assertThat(reports.messages).as("reports of the deployment").isEmpty();
   }
 

@@ -179,16 +179,12 @@ class InterceptorsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It undoes what the interceptor has changed.")
   void an_interceptor_changes_an_argument_for_its_next_run(Bank bank) throws Exception {
     bank.payThroughProvider(payer, payee, new Order());
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(
-      release = {FailsOn.M7, FailsOn.M8},
-      because = "It restores the change of the failed run.")
   void the_second_run_of_an_interceptor_meets_a_conflict(Bank bank) throws Exception {
     inConflict(() -> bank.payThroughProvider(payer, payee, new Order()));
     assertMoved(10);
@@ -215,7 +211,6 @@ class InterceptorsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not undo a failed run.")
   void an_interceptor_repeats_a_unit(Bank bank) throws Exception {
     bank.payAndVerify(payer, payee);
     assertMoved(10);
@@ -353,21 +348,18 @@ class InterceptorsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not undo a failed run.")
   void a_retried_unit_pays_once(Exchange exchange) throws Exception {
     inConflict(() -> exchange.retried(payer, payee));
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not undo a failed run.")
   void only_the_fallback_of_a_failed_unit_commits(Exchange exchange) throws Exception {
     exchange.express(payer, payee);
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "Its conflicts count as failures.")
   void conflicts_do_not_open_a_circuit_breaker(Exchange exchange) throws Exception {
     inConflict(() -> exchange.guarded(payer, payee));
     assertMoved(10);
@@ -417,13 +409,11 @@ class InterceptorsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not undo a failed run.")
   void a_retried_entity_starts_from_its_unchanged_state() throws Exception {
     assertThat(supervisor.entities(Parcel.class).get(payer).label(payer)).isOne();
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "It does not undo a failed run.")
   void a_retried_entity_that_has_only_read_another_starts_afresh() throws Exception {
     assertThat(supervisor.entities(Parcel.class).get(payer).labelIfSolvent(payer))
         .isOne();

@@ -27,7 +27,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Code that only resembles a mistake: its tasks call no entity, and its lambdas get no stub. */
-@FailsOn(release = FailsOn.M7, because = "It reports this code as unsafe.")
 class LookAlikesTest extends Programs {
 
   public record Attempted(String payer) {}

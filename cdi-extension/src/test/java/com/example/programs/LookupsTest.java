@@ -116,28 +116,24 @@ class LookupsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its lookups take an exclusive lock.")
   void units_that_read_one_tariff_run_side_by_side(Billing billing) throws Exception {
     assertThat(balancesAfterOverlapping(tariff, id -> billing.bill(tariff, id, "shop-" + id)))
         .containsOnly(95L);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its lookups take an exclusive lock.")
   void units_that_miss_one_tariff_run_side_by_side(Billing billing) throws Exception {
     assertThat(balancesAfterOverlapping("none", id -> billing.bill("none", id, "shop-" + id)))
         .containsOnly(99L);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its lookups take an exclusive lock.")
   void units_that_ask_whether_one_tariff_exists_run_side_by_side(Billing billing) throws Exception {
     assertThat(balancesAfterOverlapping(tariff, id -> billing.billIfOffered(tariff, id)))
         .containsOnly(95L);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its lookups take an exclusive lock.")
   void a_unit_reads_a_busy_entity(Billing billing) throws Exception {
     Future<?> review;
     try (Pause pause = new Pause("review")) {
@@ -150,13 +146,11 @@ class LookupsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "Its lookups are no part of the unit.")
   void a_unit_reads_its_own_change(Billing billing) {
     assertThat(billing.withdrawAndRead(payer)).isEqualTo(90);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "Its lookups are no part of the unit.")
   void concurrent_units_keep_a_limit_on_two_accounts(Billing billing) throws Exception {
     List<String> ids = List.of(payer, payee);
     awaitAll(startEach(
@@ -226,14 +220,12 @@ class LookupsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its lookups construct an absent entity.")
   void asking_for_an_absent_entity_runs_none_of_its_code(Club club) {
     assertThat(club.isMember(payer)).isFalse();
     assertThat(club.isEnrolled(payer)).isFalse();
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "Its lookups construct an absent entity.")
   void reading_an_absent_entity_runs_none_of_its_code(Club club) {
     assertThat(club.visitsOf(payer)).isZero();
     assertThat(club.isEnrolled(payer)).isFalse();
@@ -308,7 +300,6 @@ class LookupsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M6, because = "Its lookups are no part of the unit.")
   void only_one_of_several_units_creates_an_absent_entity(Lender lender) throws Exception {
     awaitAll(startEach(8, number -> lender.lendOnce(payer, payee)));
     assertMoved(10);

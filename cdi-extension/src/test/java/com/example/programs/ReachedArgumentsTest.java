@@ -48,9 +48,6 @@ import org.junit.jupiter.api.Test;
 /** Units whose arguments reach the code of the JDK or of a library, which changes them or only reads them. */
 class ReachedArgumentsTest extends Programs {
 
-  private static final String MISSES = "It misses this change of an argument.";
-  private static final String ERASES = "It resets or reports the changes of other threads.";
-
   public static class Line {
     public long cents = 20;
     boolean booked;
@@ -355,28 +352,24 @@ class ReachedArgumentsTest extends Programs {
   private final Line line = basket.add();
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void a_unit_changes_the_lines_of_its_own_iterable(Till till) throws Exception {
     inConflict(() -> till.discountEach(payer, payee, basket));
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void a_unit_changes_the_lines_that_it_has_grouped(Till till) throws Exception {
     inConflict(() -> till.discountGroups(payer, payee, basket.lines));
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void a_composed_function_changes_a_line(Till till) throws Exception {
     inConflict(() -> till.applyRule(payer, payee, line));
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void a_unit_drains_the_view_of_a_map(Till till) throws Exception {
     TreeMap<Long, String> due = new TreeMap<>(Map.of(10L, "tea", 30L, "cake"));
     inConflict(() -> till.payFirst(payer, payee, due));
@@ -385,21 +378,18 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void a_library_changes_a_line_by_reflection(Till till) throws Exception {
     inConflict(() -> till.patch(payer, payee, line));
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void an_interceptor_changes_a_line(Till till) throws Exception {
     inConflict(() -> till.payIntercepted(payer, payee, line));
     assertMoved(10);
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void the_decorator_and_the_interceptor_of_a_called_bean_change_lines(Till till) throws Exception {
     Line other = new Line();
     inConflict(() -> till.payQuoted(payer, payee, line, other));
@@ -407,7 +397,6 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = ERASES)
   void a_unit_checks_logs_and_prices_its_line_while_another_is_marked(Till till) throws Exception {
     Line other = basket.add();
     inConflict(() -> till.payAndLog(payer, payee, line), () -> other.booked = true);
@@ -416,7 +405,6 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = ERASES)
   void a_unit_sorts_a_copy_while_the_basket_grows(Till till) throws Exception {
     inConflict(
         () -> till.payDearest(payer, payee, basket),
@@ -427,7 +415,6 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = ERASES)
   void a_unit_reads_a_concurrent_map_and_a_counter_that_others_change(Till till) throws Exception {
     Map<String, Long> tariffs = new ConcurrentHashMap<>(Map.of("tea", 8L));
     AtomicLong fee = new AtomicLong(1);
@@ -439,7 +426,6 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = ERASES)
   void looked_up_beans_and_an_observer_read_a_line_while_it_is_marked(Till till) throws Exception {
     inConflict(() -> till.payLookedUpPrice(payer, payee, line), () -> line.booked = true);
     assertThat(line.booked).isTrue();
@@ -447,7 +433,6 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M8, because = MISSES)
   void looked_up_beans_and_an_observer_change_lines(Till till) throws Exception {
     Line[] lines = {line};
     Line[] more = {new Line(), new Line(), new Line(), new Line()};
@@ -456,9 +441,6 @@ class ReachedArgumentsTest extends Programs {
   }
 
   @Test
-  @FailsOn(
-      release = {FailsOn.M7, FailsOn.M8},
-      because = MISSES)
   void a_unit_changes_the_key_of_a_hash_set(Till till) throws Exception {
     Set<Shelf> shelves = new HashSet<>(Set.of(new Shelf()));
     inConflict(() -> till.renumber(payer, payee, shelves));

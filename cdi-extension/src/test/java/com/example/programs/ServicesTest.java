@@ -263,7 +263,6 @@ class ServicesTest extends Programs {
   }
 
   @Test
-  @FailsOn(release = FailsOn.M7, because = "It refuses the call of another thread.")
   void a_deposit_through_a_cached_stub_waits_for_a_failing_unit(CachingBank bank) throws Exception {
     Future<?> unit;
     Future<?> deposit;
