@@ -337,11 +337,59 @@
             </parameter>
           </configuration>
           <executions>
+            <!-- All types, as their callers see them: an abstract method breaks no caller. -->
             <execution>
+              <id>callers</id>
               <goals>
                 <goal>cmp</goal>
               </goals>
               <phase>${api-comparison.phase}</phase>
+              <configuration>
+                <parameter>
+                  <overrideCompatibilityChangeParameters>
+                    <overrideCompatibilityChangeParameter>
+                      <compatibilityChange>METHOD_ADDED_TO_INTERFACE</compatibilityChange>
+                      <binaryCompatible>true</binaryCompatible>
+                      <sourceCompatible>true</sourceCompatible>
+                      <semanticVersionLevel>MINOR</semanticVersionLevel>
+                    </overrideCompatibilityChangeParameter>
+                    <overrideCompatibilityChangeParameter>
+                      <compatibilityChange>METHOD_NOW_ABSTRACT</compatibilityChange>
+                      <binaryCompatible>true</binaryCompatible>
+                      <sourceCompatible>true</sourceCompatible>
+                      <semanticVersionLevel>MINOR</semanticVersionLevel>
+                    </overrideCompatibilityChangeParameter>
+                  </overrideCompatibilityChangeParameters>
+                </parameter>
+              </configuration>
+            </execution>
+            <!-- All types that applications may implement. The Javadoc of each excluded one says that they must not. -->
+            <execution>
+              <id>implementers</id>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <phase>${api-comparison.phase}</phase>
+              <configuration>
+                <parameter>
+                  <excludes combine.children="append">
+                    <exclude>io.supervised.CallerIdentity</exclude>
+                    <exclude>io.supervised.Child</exclude>
+                    <exclude>io.supervised.ChildContext</exclude>
+                    <exclude>io.supervised.Entities</exclude>
+                    <exclude>io.supervised.EntityQuery</exclude>
+                    <exclude>io.supervised.Scheduled</exclude>
+                    <exclude>io.supervised.Supervisor</exclude>
+                    <exclude>io.supervised.job.JobContext</exclude>
+                    <exclude>io.supervised.spi.ChildActivation</exclude>
+                    <exclude>io.supervised.spi.Failures</exclude>
+                    <exclude>io.supervised.spi.Handlers</exclude>
+                    <exclude>io.supervised.spi.Outbox</exclude>
+                    <exclude>io.supervised.spi.ValueCodec</exclude>
+                    <exclude>io.supervised.workflow.Steps</exclude>
+                  </excludes>
+                </parameter>
+              </configuration>
             </execution>
           </executions>
         </plugin>

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * <p>During a call of a child, this is the user who made the call, on whichever node, also through other children. Elsewhere it is the user
  * that a call would carry. Timers, work loops and continuations of a stage have no caller, unless they use {@link #runAs(String, Set, Task)}. The user is always anonymous unless {@code
  * supervised.context.principal} or {@code supervised.context.enforce-roles} is {@code true}.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
 public interface CallerIdentity {
 

@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable and thread-safe. Two references are equal if they have the same supervisor, child,
  * type, deadline and idempotency key.
  *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
+ *
  * @param <T> the bean class or one of its interfaces
  */
 public interface Child<T> {

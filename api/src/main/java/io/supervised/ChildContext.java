@@ -13,6 +13,8 @@ import java.util.Optional;
  *
  * <p>A context belongs to one activation, that is, one instance of the child on one node. After
  * that activation has ended, {@link #isActive()} returns false. Thread-safe.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
 public interface ChildContext {
 

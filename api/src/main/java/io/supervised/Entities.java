@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The calls, lookups, reads and deletions of one entity are linearizable; {@code ids} and {@code count} are not, but omit every entity
  * whose deletion was acknowledged before they began. If the class has a {@link Creates} method, only calls to such methods create an entity.
  *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
+ *
  * @param <T> the entity class or one of its interfaces
  */
 public interface Entities<T> {

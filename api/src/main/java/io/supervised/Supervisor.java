@@ -65,6 +65,8 @@ import org.jspecify.annotations.Nullable;
  * Before the node has joined and after it has left, they return empty results. If a database store
  * is the only place that has the passivated children, queries about them read it, and throw
  * {@link StateUnavailableException} while it is unreachable.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
 public interface Supervisor {
 

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One activation of a child, as seen by libraries such as {@code supervised-lock}. Applications use {@link io.supervised.ChildContext}.
  * Thread-safe.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
 public interface ChildActivation {
 

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
  * Classifies exceptions as the node does, for a library that repeats or records the application's code. The class of an
  * exception often does not tell, and its text must not decide. Thread-safe.
  *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
+ *
  * @see io.supervised.Supervisor#failures
  */
 public interface Failures {

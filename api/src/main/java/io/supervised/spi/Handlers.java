@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@linkplain DeclaresHandler declared handlers} of all modules of the application, which a library injects. Its own
  * {@code BeanManager} does not see the WARs of an EAR. Thread-safe.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
 public interface Handlers {
 

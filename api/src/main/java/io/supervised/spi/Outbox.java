@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The methods that block throw {@link io.supervised.NotExecutedException} if the handoff fails, or exceeds the deadline
  * of a call.
  *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
+ *
  * @see io.supervised.Supervisor#outbox
  */
 public interface Outbox {

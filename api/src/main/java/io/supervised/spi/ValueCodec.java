@@ -4,6 +4,8 @@ package io.supervised.spi;
  * Converts values to the stored format and back, for a library that keeps the application's values in a state. The
  * classes of a value can change between releases as those of a reminder can. Thread-safe.
  *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
+ *
  * @see io.supervised.Supervisor#codec
  */
 public interface ValueCodec {

@@ -1,6 +1,10 @@
 package io.supervised.job;
 
-/** One attempt of a job, as its {@link JobHandler} sees it. Thread-safe. */
+/**
+ * One attempt of a job, as its {@link JobHandler} sees it. Thread-safe.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
+ */
 public interface JobContext {
 
   /** {@return the id of the job} That of a job in a batch is the id of the batch, {@code #} and its index. */
