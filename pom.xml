@@ -384,7 +384,9 @@
                     <exclude>io.supervised.spi.ChildActivation</exclude>
                     <exclude>io.supervised.spi.Failures</exclude>
                     <exclude>io.supervised.spi.Handlers</exclude>
+                    <exclude>io.supervised.spi.LockCatalog</exclude>
                     <exclude>io.supervised.spi.Outbox</exclude>
+                    <exclude>io.supervised.spi.SavedStates</exclude>
                     <exclude>io.supervised.spi.ValueCodec</exclude>
                     <exclude>io.supervised.workflow.Steps</exclude>
                   </excludes>

@@ -26,6 +26,7 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.spi.Handlers;
+import io.supervised.spi.LockCatalog;
 import io.supervised.spi.WorkCatalog;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
@@ -223,7 +224,9 @@ public final class SupervisedRuntime {
     supervisor().useTransactionsOf(transactions);
     supervisor()
         .catalogs()
-        .findWith(() -> deployment.libraries().instancesOf(WorkCatalog.class, container));
+        .findWith(
+            () -> deployment.libraries().instancesOf(WorkCatalog.class, container),
+            () -> deployment.libraries().instancesOf(LockCatalog.class, container));
     if (problems.isEmpty()) {
       hazards.forEach(supervisor().hazards()::report);
     }

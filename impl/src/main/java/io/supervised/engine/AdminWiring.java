@@ -19,7 +19,7 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ClusterUnits;
 import io.supervised.engine.admin.operator.LocalOperator;
-import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.admin.operator.ReplicatedStates;
 import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.metrics.ClusterHistory;
 import io.supervised.engine.feature.outbox.NodeOutbox;
@@ -30,6 +30,7 @@ import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.spi.LockCatalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,7 @@ final class AdminWiring {
       NodeSlot slot,
       RecentEvents events,
       NodeMeters meters,
+      Optional<LockCatalog> lockCatalog,
       Supplier<NodeHealth> health) {
     Configuration configuration = plan.configuration();
     ScopedSupervisor supervisor =
@@ -68,12 +70,9 @@ final class AdminWiring {
         configuration.admin().configured(),
         formats,
         meters::lastBackup);
-    LockTable locks = new LockTable(
-        parts.hosting.names.beans(),
-        parts.hosting.lookup,
-        parts.hosting.directory,
-        parts.hosting.specifications.codec(),
-        parts.routing.calls.router());
+    LockRoutes locks = new LockRoutes(
+        lockCatalog,
+        new ReplicatedStates(plan.beans(), parts.hosting.lookup, parts.children.stateCodec));
     JobRoutes jobs = new JobRoutes(operator);
     EntityRoutes entities = new EntityRoutes(
         parts.hosting.directory,
@@ -94,7 +93,7 @@ final class AdminWiring {
         supervisor::forceTermination,
         workflows,
         child -> new Details(
-            LockRoutes.explain(locks, child),
+            locks.explain(child),
             jobs.of(child),
             entities.withId(child),
             Optional.of(true).filter(yes -> operables.isOperable(child)),
@@ -107,7 +106,7 @@ final class AdminWiring {
     new UnitRoutes(new ClusterUnits(operator)).addTo(routes);
     entities.addTo(routes);
     new EntityQueryRoute(configuration, plan.beans(), slot.features().queries).addTo(routes);
-    LockRoutes.addTo(routes, locks);
+    locks.addTo(routes);
     routes.post(
         "/api/accept-loss", new LossRoute(configuration.cluster(), node::lostSegments), "dry-run");
     BackupRoutes.addTo(

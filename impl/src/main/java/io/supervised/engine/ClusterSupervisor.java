@@ -185,7 +185,14 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       JoinedNode member = joinOrReconnect(adminTls, startNanos);
       if (admin.isPresent()) {
         AdminRouteTable started = AdminWiring.routes(
-            plan, member.node(), member.operator(), slot, events, meters, this::health);
+            plan,
+            member.node(),
+            member.operator(),
+            slot,
+            events,
+            meters,
+            catalogs.locks(),
+            this::health);
         new WorkRoutes(catalogs.all()).addTo(started);
         routes.complete(started);
       }

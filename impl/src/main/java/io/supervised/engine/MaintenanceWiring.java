@@ -3,8 +3,8 @@ package io.supervised.engine;
 import io.supervised.engine.admin.FormatRiseLog;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterRestore;
+import io.supervised.engine.admin.backup.LiveNames;
 import io.supervised.engine.admin.operator.LocalOperator;
-import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.OperatorEndpoint;
 import io.supervised.engine.admin.operator.StuckRuns;
 import io.supervised.engine.admin.operator.WorkCatalogs;
@@ -45,7 +45,7 @@ final class MaintenanceWiring {
 
     RestorePause pause = parts.hosting.segments.pause();
     // A restore overwrites no lock, and holders must be able to renew theirs.
-    pause.exempt(LockTable::isLock);
+    pause.exempt(LiveNames::isLock);
     parts.lifecycle.onJoin(pause::onJoin);
     parts.lifecycle.every(RestorePause.POLL_INTERVAL, pause::poll);
     parts.lifecycle.reportsOne(() -> pause.incomplete().map(ClusterRestore::problem));

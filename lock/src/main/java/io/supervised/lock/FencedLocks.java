@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 @Coordination
 @ApplicationScoped
-@RequiredBeans(LockChild.class)
+@RequiredBeans({LockChild.class, HeldLocks.class})
 public class FencedLocks {
 
   private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
@@ -61,7 +61,7 @@ public class FencedLocks {
               + patience);
     }
     LockRequest claim =
-        new LockRequest(supervisor.child(LockChild.class, LockChild.BEAN + "-" + name), pending);
+        new LockRequest(supervisor.child(LockChild.class, LockChild.PREFIX + name), pending);
     pending.retryNow(claim.child());
     Optional<ChildActivation> activation = supervisor.currentActivation();
     String owner = HoldRequest.ownerOf(activation);

@@ -15,18 +15,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * <b>Internal:</b> the child that keeps the holder and the fence of one lock. Applications use {@link FencedLocks}. The names of its kept
- * fields and the signatures of its methods are wire format: other versions and the admin endpoint rely on them.
+ * fields and the signatures of its methods are wire format: other versions rely on them.
  */
 @Coordination
 @Supervised(
     name = LockChild.BEAN,
     onDemand = true,
-    names = LockChild.BEAN + "-.+",
+    names = LockChild.PREFIX + ".+",
     passivateAfter = "PT10M",
     durability = Durability.EACH_CALL)
 public class LockChild {
 
   static final String BEAN = "fencedLock";
+
+  /** Precedes the name of a lock in the name of its child. */
+  static final String PREFIX = BEAN + "-";
+
+  /** The kept fields, as {@link HeldLocks} reads them. */
+  record View(
+      @Nullable ClusterNode node,
+      @Nullable UUID holder,
+      long fence,
+      @Nullable String owner,
+      @Nullable Long sinceMillis) {}
 
   @Inject
   ChildContext self;

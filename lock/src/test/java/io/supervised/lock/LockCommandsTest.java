@@ -64,6 +64,7 @@ class LockCommandsTest {
       throws InterruptedException {
     Hold stuck = lock("stock/eu west");
     await().atMost(SOON).until(() -> node.supervisor().localChildren().isEmpty());
+    assertThat(command("locks", "unknown", "--json")).contains("\"held\":0");
     assertThat(command("locks"))
         .contains(
             "stock/eu west", node.name(), "thread " + Thread.currentThread().getName(), "since");

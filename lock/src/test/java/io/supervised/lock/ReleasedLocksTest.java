@@ -46,6 +46,9 @@ class ReleasedLocksTest {
     assertThat(backup.command("state", "fencedLock-stock"))
         .containsPattern("\"fence\": ?2\\b")
         .contains("node-0", "thread ");
+    assertThat(backup.command("locks", "--json"))
+        .as("the locks of a former cluster's nodes")
+        .contains("\"held\":0");
     try (Hold next = locks.tryLock("stock", Duration.ZERO).orElseThrow()) {
       assertThat(next.fence()).isGreaterThan(2);
     }

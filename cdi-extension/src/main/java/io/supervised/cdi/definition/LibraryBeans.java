@@ -4,6 +4,7 @@ import io.supervised.engine.base.stub.Declarations;
 import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.Handler;
 import io.supervised.spi.IdentitySource;
+import io.supervised.spi.LockCatalog;
 import io.supervised.spi.OutboxReceiver;
 import io.supervised.spi.WorkCatalog;
 import jakarta.enterprise.inject.Any;
@@ -18,7 +19,11 @@ import java.util.Set;
 public final class LibraryBeans {
 
   private static final List<Class<?>> SERVICES = List.of(
-      WorkCatalog.class, OutboxReceiver.class, CallContextPropagator.class, IdentitySource.class);
+      WorkCatalog.class,
+      LockCatalog.class,
+      OutboxReceiver.class,
+      CallContextPropagator.class,
+      IdentitySource.class);
 
   private final Set<Class<?>> handlers = new LinkedHashSet<>();
   private final Set<Bean<?>> services = new LinkedHashSet<>();

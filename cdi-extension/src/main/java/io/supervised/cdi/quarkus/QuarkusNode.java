@@ -12,6 +12,7 @@ import io.supervised.event.Durable;
 import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.DataGrid;
 import io.supervised.spi.IdentitySource;
+import io.supervised.spi.LockCatalog;
 import io.supervised.spi.OutboxReceiver;
 import io.supervised.spi.ValueAdapter;
 import io.supervised.spi.WorkCatalog;
@@ -67,6 +68,7 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
       @Any Instance<CallContextPropagator> propagators,
       @Any Instance<ValueAdapter<?, ?>> adapters,
       @Any Instance<WorkCatalog> catalogs,
+      @Any Instance<LockCatalog> locks,
       @Any Instance<OutboxReceiver> receivers,
       @Any Instance<DataSource> dataSources,
       @DataGrid Instance<Object> dataGrid) {}

@@ -4,8 +4,9 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.admin.operator.LockTable;
-import io.supervised.engine.admin.operator.LockTable.HeldLock;
+import io.supervised.spi.LockCatalog;
+import io.supervised.spi.LockCatalog.HeldLock;
+import io.supervised.spi.SavedStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,29 +14,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The routes that show held locks and release one by force. */
-public final class LockRoutes {
+/** The routes that show the held locks of a {@link LockCatalog}, and release one by force. */
+public record LockRoutes(Optional<LockCatalog> catalog, SavedStates states) {
 
-  private LockRoutes() {}
-
-  public static void addTo(AdminRouteTable routes, LockTable locks) {
-    routes.report("/api/locks", request -> list(locks.held()));
+  public void addTo(AdminRouteTable routes) {
+    routes.report("/api/locks", request -> list(locks().held(states)));
     routes.report(
         "/api/locks/{name}",
-        request -> list(locks.find(request.required("name")).stream().toList()));
-    routes.post(
-        "/api/locks/{name}/release",
-        request -> Response.of(Map.of(
-            "released", List.of(row(locks.release(request.required("name"), fence(request)))))),
-        "fence");
+        request -> list(locks().find(states, request.required("name")).stream().toList()));
+    routes.post("/api/locks/{name}/release", this::release, "fence");
   }
 
   /** The row that {@code explain} adds for the child of a held lock. */
-  public static Optional<?> explain(LockTable locks, String child) {
-    return Optional.of(child)
-        .filter(name -> name.startsWith(LockTable.PREFIX) && locks.bean().isPresent())
-        .flatMap(name -> locks.find(name.substring(LockTable.PREFIX.length())))
+  public Optional<?> explain(String child) {
+    return catalog
+        .flatMap(locks -> locks.lockOf(child).flatMap(name -> locks.find(states, name)))
         .map(LockRoutes::row);
+  }
+
+  private Response release(Request request) {
+    HeldLock ended = locks().release(states, request.required("name"), fence(request));
+    return Response.of(Map.of("released", List.of(row(ended))));
+  }
+
+  private LockCatalog locks() {
+    return catalog.orElseThrow(() -> AdminLog.LOG.notDeployed("locks"));
   }
 
   private static OptionalLong fence(Request request) {

@@ -1,6 +1,5 @@
 package io.supervised.engine.admin.backup;
 
-import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DeletionMark;
@@ -112,7 +111,7 @@ public final class ClusterRestore {
 
   /** Whether an {@linkplain #isUnused unused} cluster cannot have this child. */
   public static boolean showsUse(SavedChild child) {
-    return !LockTable.isLockOrRateLimit(child.name()) && RestoreOrder.isOccupied(child.readEntry());
+    return !LiveNames.fitsAnyState(child.name()) && RestoreOrder.isOccupied(child.readEntry());
   }
 
   private Optional<String> anyOccupied() {
@@ -121,7 +120,7 @@ public final class ClusterRestore {
       for (String name : node.namesIn(home)) {
         int segment = node.lookup().segmentOf(name);
         TombstoneHorizon horizon = horizons.computeIfAbsent(segment, node.lookup()::horizon);
-        if (!LockTable.isLockOrRateLimit(name)
+        if (!LiveNames.fitsAnyState(name)
             && !node.isCoordinatingEntity(name)
             && isOccupied(node.lookup().key(segment, name), horizon)) {
           return Optional.of(name);

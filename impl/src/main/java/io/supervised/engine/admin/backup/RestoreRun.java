@@ -2,7 +2,6 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.admin.http.Warning;
-import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.ledger.Ledger;
@@ -185,7 +184,7 @@ final class RestoreRun {
       node.registry().listings().currentIn(home, List.of()).forEach((name, entry) -> {
         boolean inbox = WorkflowGuard.isInbox(name);
         if (!BackupContext.isName(name)
-            || LockTable.isLockOrRateLimit(name)
+            || LiveNames.fitsAnyState(name)
             || !isNewer(name, entry)
             || node.isCoordinatingEntity(name)
             || (inbox && mayHaveMailForNewerChild(name))) {
@@ -254,7 +253,7 @@ final class RestoreRun {
    * rate limit knows the latest permits. A tombstone is no reason to end a child that was started after it.
    */
   private static boolean yields(SavedChild child) {
-    return LockTable.isLockOrRateLimit(child.name())
+    return LiveNames.fitsAnyState(child.name())
         || RestoreOrder.isTemporaryTombstone(child.readEntry());
   }
 

@@ -22,9 +22,6 @@ public interface AdminLog extends BasicLogger {
   AdminLog CLUSTER_LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), AdminLog.class, "io.supervised");
 
-  AdminLog LOCK_LOG =
-      Logger.getMessageLogger(MethodHandles.lookup(), AdminLog.class, "io.supervised.lock");
-
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 390, value = "The admin page of the cluster is at %s; %s")
   void open(String url, String rights);
@@ -243,32 +240,10 @@ public interface AdminLog extends BasicLogger {
           "%d of %d segments were not searched, because they were moving, unavailable or on a skipped node. Repeat the command")
   String segmentsNotSearched(int skipped, int segments);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 1410,
-      value =
-          "An operator released lock '%s', held with fence %d on node '%s'. The holder is not notified: check that it has stopped")
-  void forced(String lock, long fence, String node);
-
-  @Message(id = 1411, value = "Lock '%s' is not held. The command 'locks' lists the held locks")
-  NotExecutedException notHeld(String lock);
-
-  @Message(
-      id = 1412,
-      value =
-          "Lock '%s' is not held with fence %d, so nothing was released. The command 'locks' shows its current holder")
-  NotExecutedException otherFence(String lock, long fence);
-
   @Message(
       id = 1413,
-      value = "This node cannot read locks. Ask a node whose application includes supervised-lock")
-  IllegalStateException noLockBean();
-
-  @Message(
-      id = 1414,
-      value =
-          "The child of lock '%s' does not match this node's supervised-lock. Check that no other bean uses its name")
-  IllegalStateException unusable(String lock, @Cause Throwable cause);
+      value = "This node cannot read %s. Ask a node whose application includes their library")
+  IllegalStateException notDeployed(String what);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
