@@ -1,6 +1,5 @@
 package io.supervised.workflow;
 
-import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.CleanUpCode.Caught;
 import io.supervised.engine.base.stub.CleanUpCode.Point;
@@ -30,7 +29,7 @@ enum Place {
     @Override
     protected Optional<CleanUpCode> computeValue(Class<?> type) {
       try {
-        return Optional.of(CodeDecisions.cleanUpsIn(type));
+        return Optional.of(CleanUpCode.of(type));
       } catch (IOException unreadable) {
         return Optional.empty(); // as for each proxy, so only the direct caller is reported
       }

@@ -1,59 +1,146 @@
 package io.supervised.workflow;
 
-import io.supervised.cdi.repetition.ObjectSnapshot;
-import java.lang.reflect.Field;
+import java.io.ByteArrayOutputStream;
+import java.io.Writer;
+import java.lang.reflect.Proxy;
+import java.nio.Buffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects what the body of a step has captured, because a replay would lose a change of that. It covers storable values
- * and the classes of the workflow's own archive, and so ignores the services and resources of libraries.
+ * Compares the serialized values that the body of a step has captured, because a replay would lose a change of them.
+ * Lambdas, the workflow's own classes, and containers that cannot be serialized are compared part by part. Beans, and the
+ * services and resources of libraries, are ignored.
  */
-record StepCaptures(Values values, Class<?> workflowClass) implements ObjectSnapshot.Selection {
+record StepCaptures(Values values, Class<?> workflowClass) {
+
+  private static final ClassValue<Boolean> MANAGED = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      return Steps.class.isAssignableFrom(type)
+          || Proxy.isProxyClass(type)
+          || (!type.isHidden() && (type.isSynthetic() || type.getName().contains("$$")))
+          || Stream.of(type.getAnnotations())
+              .map(each -> each.annotationType().getSimpleName())
+              .anyMatch(name -> name.matches(".*Scoped|Singleton|Supervised(Entity)?"))
+          || Values.fieldsOf(type).stream().anyMatch(Values::isInjected);
+    }
+  };
+
+  /** A captured object, and the outermost container around it, which stands for it in a report. */
+  private record Capture(Object object, @Nullable Object container) {
+    Object outermost() {
+      return container == null ? object : container;
+    }
+  }
+
+  /** Stands for a part that is compared by itself. */
+  private record Reference(Object part) {
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public boolean equals(Object other) {
+      return other instanceof Reference reference && reference.part == part;
+    }
+
+    @Override
+    public int hashCode() {
+      return System.identityHashCode(part);
+    }
+  }
+
+  private record Reading(Capture capture, Object form) {}
 
   /** Remembers what a body has captured. The result lists the objects that have changed since. */
   Supplier<List<Object>> watch(Object body) {
-    return snapshotOf(body)::changedObjects;
+    Map<Object, Reading> before = read(body);
+    return () -> before.values().stream()
+        .filter(reading -> !reading.form.equals(formOf(reading.capture.object)))
+        .map(reading -> reading.capture.outermost())
+        .toList();
   }
 
   boolean contains(Object body, Object object) {
-    return snapshotOf(body).contains(object);
+    return read(body).containsKey(object);
   }
 
-  private ObjectSnapshot snapshotOf(Object body) {
-    ObjectSnapshot snapshot = new ObjectSnapshot(this);
-    Values.fieldValuesOf(body).forEach(captured -> snapshot.add(body, captured));
-    return snapshot;
+  private Map<Object, Reading> read(Object body) {
+    Map<Object, Reading> readings = new IdentityHashMap<>();
+    Deque<Capture> open = new ArrayDeque<>();
+    Values.fieldValuesOf(body).forEach(captured -> open.add(new Capture(captured, null)));
+    while (!open.isEmpty()) {
+      Capture capture = open.remove();
+      Object object = capture.object;
+      if (isConstant(object) || MANAGED.get(object.getClass()) || readings.containsKey(object)) {
+        continue;
+      }
+      Object form = formOf(object);
+      readings.put(object, new Reading(capture, form));
+      if (form instanceof List<?> parts) {
+        Object container = isOwn(object.getClass()) ? capture.container : capture.outermost();
+        for (Object part : parts) {
+          if (part instanceof Reference reference) {
+            open.add(new Capture(reference.part, container));
+          }
+        }
+      }
+    }
+    return readings;
   }
 
-  @Override
+  /** A value that changes with the object: its bytes, or else the list of its parts. */
+  private Object formOf(Object object) {
+    Class<?> type = object.getClass();
+    if (object instanceof Iterator) {
+      return new Object(); // it is opaque, and is captured to be advanced
+    }
+    Optional<Object> serialized = isOwn(type) ? Optional.empty() : values.formOf(object);
+    if (serialized.isPresent()) {
+      return serialized.get();
+    }
+    List<@Nullable Object> parts = new ArrayList<>(Values.elementsOf(object).orElse(List.of()));
+    if (isOwn(type) || type.isRecord()) {
+      Values.fieldsOf(type).forEach(field -> parts.add(Values.valueOf(field, object)));
+    } else if (object instanceof AtomicReference<?> holder) {
+      parts.add(holder.get());
+    } else if (showsContentAsText(object)) {
+      parts.add(object.toString());
+    }
+    parts.replaceAll(part -> part == null || isConstant(part) ? part : new Reference(part));
+    return parts;
+  }
+
+  private static boolean showsContentAsText(Object object) {
+    return object.getClass().getClassLoader() == null
+        && (object instanceof CharSequence
+            || object instanceof StringJoiner
+            || object instanceof Writer
+            || object instanceof ByteArrayOutputStream
+            || object instanceof Buffer
+            || object.getClass().getPackage() == AtomicReference.class.getPackage());
+  }
+
+  private static boolean isConstant(Object object) {
+    return object instanceof Enum
+        || Values.isScalar(object)
+        || object instanceof Character
+        || (object instanceof Number
+            && object.getClass().getPackage() == Number.class.getPackage());
+  }
+
   @SuppressWarnings("ReferenceEquality")
-  public boolean isOwn(Class<?> type) {
+  private boolean isOwn(Class<?> type) {
     return type.isHidden()
-        || (type != Replay.class
-            && type.getProtectionDomain() == workflowClass.getProtectionDomain());
-  }
-
-  @Override
-  public boolean follows(Field field) {
-    return Values.isData(field);
-  }
-
-  @Override
-  public boolean remembers(Object source, Object object, @Nullable Field field) {
-    return field == null || Values.isData(field);
-  }
-
-  /** An iterator is opaque, and is captured to be advanced. */
-  @Override
-  public boolean isConsumed(Object source, Object object) {
-    return object instanceof Iterator;
-  }
-
-  @Override
-  public @Nullable Object formOf(Object source, Object object) {
-    return object instanceof Steps ? null : values.formOf(object).orElse(null);
+        || (!type.isArray() && type.getProtectionDomain() == workflowClass.getProtectionDomain());
   }
 }

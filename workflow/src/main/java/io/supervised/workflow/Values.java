@@ -4,6 +4,7 @@ import io.supervised.Child;
 import io.supervised.Supervisor;
 import io.supervised.spi.Failures;
 import io.supervised.spi.ValueCodec;
+import jakarta.inject.Inject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
@@ -102,23 +103,33 @@ record Values(ValueCodec codec, Failures failures) {
 
   /** What a value contains directly, except for null. */
   static List<Object> partsOf(Object value) {
-    List<Object> parts = new ArrayList<>();
-    if (value instanceof Map<?, ?> map) {
-      parts.addAll(map.keySet());
-      parts.addAll(map.values());
-    } else if (value instanceof Collection<?> elements) {
-      parts.addAll(elements);
-    } else if (value instanceof Object[] elements) {
-      Collections.addAll(parts, elements);
-    } else if (value instanceof Optional<?> optional) {
-      optional.ifPresent(parts::add);
-    } else if (!(value instanceof Child
-        || value instanceof Enum
-        || value.getClass().isSynthetic())) {
-      return fieldValuesOf(value); // a reference to a child would lead into the node
+    // A reference to a child would lead into the node.
+    boolean opaque =
+        value instanceof Child || value instanceof Enum || value.getClass().isSynthetic();
+    return elementsOf(value).orElseGet(() -> opaque ? List.of() : fieldValuesOf(value));
+  }
+
+  /** The elements of a container, except for null; empty for any other value. */
+  static Optional<List<Object>> elementsOf(Object value) {
+    List<Object> elements = new ArrayList<>();
+    switch (value) {
+      case Map<?, ?> map -> {
+        elements.addAll(map.keySet());
+        elements.addAll(map.values());
+      }
+      case Collection<?> collection -> elements.addAll(collection);
+      case Object[] array -> Collections.addAll(elements, array);
+      case Optional<?> optional -> optional.ifPresent(elements::add);
+      default -> {
+        return Optional.empty();
+      }
     }
-    parts.removeIf(Objects::isNull);
-    return parts;
+    elements.removeIf(Objects::isNull);
+    return Optional.of(elements);
+  }
+
+  static boolean isInjected(Field field) {
+    return field.isAnnotationPresent(Inject.class);
   }
 
   static boolean isData(Field field) {

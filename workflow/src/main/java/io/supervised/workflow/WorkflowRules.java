@@ -2,7 +2,6 @@ package io.supervised.workflow;
 
 import io.supervised.DeliveryPolicy;
 import io.supervised.Keep;
-import jakarta.inject.Inject;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ final class WorkflowRules {
         for (Field field : type.getDeclaredFields()) {
           if (field.isAnnotationPresent(Keep.class)) {
             throw Messages.keptField(field);
-          } else if (!field.isAnnotationPresent(Inject.class) && Values.isData(field)) {
+          } else if (!Values.isInjected(field) && Values.isData(field)) {
             fields.add(field);
           }
         }

@@ -23,15 +23,21 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
+import java.text.Format;
+import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -165,6 +171,41 @@ class TrapsTest extends ScriptedRuns {
       LongAdder sum = new LongAdder();
       steps.run("add", key -> sum.increment());
     });
+    assertTrap("SUPV08721", steps -> {
+      Map<String, List<Holder>> holders = Map.of("all", List.of(new Holder()));
+      steps.run("set", key -> holders.get("all").getFirst().text = "lost");
+    });
+    assertTrap("SUPV08721", steps -> {
+      StringJoiner text = new StringJoiner(",");
+      steps.run("add", key -> text.add("lost"));
+    });
+  }
+
+  @Test
+  void a_change_that_shows_only_in_the_serialized_form_is_found() {
+    assertTrap("SUPV08721", steps -> {
+      BitSet seats = new BitSet();
+      steps.run("take", key -> seats.set(7));
+    });
+    assertTrap("SUPV08721", steps -> {
+      int[] counts = new int[1];
+      steps.run("count", key -> counts[0]++);
+    });
+  }
+
+  @Test
+  void a_step_may_read_what_it_captures_and_change_what_all_replays_share() {
+    List<Holder> shared = new ArrayList<>(List.of(new Holder()));
+    play(steps -> {
+      Page<List<Holder>> page = new Page<>(shared);
+      Holder local = new Holder();
+      Map<String, Double> prices = new HashMap<>(Map.of("tea", 2.5));
+      Format format = new SimpleDateFormat("yyyy", Locale.ROOT);
+      steps.run("take", key -> page.content().removeFirst().text = "taken");
+      effect(steps, steps.<String>call("read", key -> local.text + " " + prices.get("tea")));
+      effect(steps, steps.<String>call("format", key -> format.format(DAY.toMillis() * 9)));
+    });
+    assertEnded(COMPLETED, "null 2.5", "1970");
   }
 
   private static List<String> warningsOf(Runnable action) {

@@ -1,9 +1,7 @@
 package io.supervised.cdi.hazard;
 
 import io.supervised.cdi.hazard.Route.Sighting;
-import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.child.commit.OutsideEffects.Callee;
-import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +32,4 @@ public interface CodeDecisions {
    * @return the hazard to report if the threads of that stream call entities
    */
   Optional<String> hazardOfParallelStream(Method unit, int parameter);
-
-  /** Decides which steps in a class of a workflow are clean-ups, and so survive a cancellation. It needs no container. */
-  static CleanUpCode cleanUpsIn(Class<?> type) throws IOException {
-    return CleanUpCode.of(type);
-  }
 }
