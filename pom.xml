@@ -333,6 +333,8 @@
               <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
               <excludes>
                 <exclude>io.supervised.spi.ChildActivation#mayHaveHadState()</exclude>
+                <exclude>io.supervised.spi.Sweep</exclude>
+                <exclude>io.supervised.spi.SweptBy</exclude>
               </excludes>
             </parameter>
           </configuration>

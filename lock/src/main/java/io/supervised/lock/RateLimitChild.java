@@ -8,7 +8,6 @@ import io.supervised.Receive;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.spi.Coordination;
-import io.supervised.spi.SweptBy;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +25,6 @@ import java.util.concurrent.TimeUnit;
  * <p>It is not pipelined, because the permits that it granted during a slow write would reach their callers together.
  */
 @Coordination
-@SweptBy(RateLimitSweep.class)
 @Supervised(
     name = RateLimitChild.BEAN,
     onDemand = true,
@@ -98,7 +96,7 @@ public class RateLimitChild {
     return delay;
   }
 
-  /** The node activates a limit that an earlier release has passivated without the reminder. */
+  /** Also runs for a new limit. One that was stored without the reminder gets it at its next use. */
   @AfterRestore
   void scheduleEnd() {
     self.remind(END, Duration.ofNanos(byPeriod.isEmpty() ? LINGER : untilEnd()), END);

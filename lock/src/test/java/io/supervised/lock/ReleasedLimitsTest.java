@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rate limits that 0b7fe460 has passivated have no reminder, and still end without a call. */
+/** The rate limits that 0b7fe460 has passivated have no reminder. They keep their permits, and end after their next use. */
 @Tag("nodes")
 @Tag("gate")
 @SupervisedCluster(
@@ -32,7 +32,7 @@ class ReleasedLimitsTest {
   private static final Rate WEEKLY = new Rate(1, Duration.ofDays(7));
 
   @Test
-  void each_ends_after_its_period_and_a_lock_stays(TestCluster cluster)
+  void each_ends_after_its_next_use_and_a_lock_stays(TestCluster cluster)
       throws InterruptedException {
     ClusterSupervisor node = cluster.node(0).get(ClusterSupervisor.class);
     ReleasedBackup backup = new ReleasedBackup(node, "0b7fe460", "passivated-limits");
@@ -53,10 +53,9 @@ class ReleasedLimitsTest {
     }
 
     backup.restore();
-    assertThat(node.exists(RateLimitChild.BEAN + "-hourly")).isTrue();
-
     backup.setAge(Duration.ofHours(23));
-    await().atMost(SOON).until(() -> !node.exists(RateLimitChild.BEAN + "-hourly"));
+    assertThat(limits.tryAcquire("daily", DAILY)).isPositive();
+
     backup.setAge(Duration.ofHours(25));
     await().atMost(SOON).until(() -> !node.exists(RateLimitChild.BEAN + "-daily"));
 

@@ -18,7 +18,6 @@ import io.supervised.engine.node.event.EventHistory;
 import io.supervised.engine.node.event.EventHistorySync;
 import io.supervised.engine.node.health.NodeSurvey;
 import io.supervised.engine.node.health.StrandedMessages;
-import io.supervised.engine.node.recovery.BeanSweep;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.command.ChildOperations;
@@ -32,7 +31,6 @@ import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
 import io.supervised.engine.segment.placement.AddedChildren;
-import io.supervised.spi.SweptBy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -146,7 +144,6 @@ public final class CallWiring {
             hosting.names.beans(), hosting.directory, hosting.lookup, own, localName));
     children.host.deliveries().deliverEventsTo(node.plan.subscriptions().durable());
     children.host.deliveries().observerTurns().askOtherNodes(survey::mayBeObserving);
-    scheduleSweeps();
     this.stranded = new StrandedMessages(node.loop::state, hosting.names, hosting.registry);
     children.host.deliveries().includeStranded(stranded::problem);
     node.lifecycle.everyBlocking(StrandedMessages.INTERVAL, stranded::check);
@@ -159,16 +156,6 @@ public final class CallWiring {
 
   private OnDemandChildren onDemand() {
     return onDemand;
-  }
-
-  private void scheduleSweeps() {
-    for (SupervisedBean bean : node.plan.beans()) {
-      if (bean.type().isAnnotationPresent(SweptBy.class)) {
-        BeanSweep sweep = new BeanSweep(
-            bean, hosting.segments, hosting.registry, children.host.deliveries().clock());
-        node.lifecycle.everyBlocking(BeanSweep.INTERVAL, sweep::proceed);
-      }
-    }
   }
 
   private Child<?> child(ChildSpec<?> spec) {

@@ -455,9 +455,4 @@ public interface EngineLog extends BasicLogger {
       value =
           "The start of the application waits, because it uses a child while the restore of a backup is running or was interrupted. Repeat an interrupted restore through the admin endpoint of any node, including this one")
   void startAwaitsRestore();
-
-  @Message(
-      id = 5904,
-      value = "Cannot create the sweep %s. Give it a constructor that takes an Instant")
-  IllegalStateException sweepNotCreated(String type, @Cause Throwable cause);
 }
