@@ -70,13 +70,8 @@ public class LockChild {
     fence = Fences.initial();
   }
 
-  /** Called by the previous version, which names no owner. */
-  long acquire(UUID asking) {
-    return acquireFor(asking, null);
-  }
-
   /** Returns the fence of the hold, or 0 if another hold has the lock. A repeated call returns the same fence. */
-  long acquireFor(UUID asking, @Nullable String askingOwner) {
+  long acquireFor(UUID asking, String askingOwner) {
     if (!asking.equals(holder)) {
       if (node != null && supervisor.nodes().contains(node)) {
         return 0;
@@ -90,7 +85,7 @@ public class LockChild {
     return fence;
   }
 
-  /** Null unless this hold has the lock. The previous version lacks this method. */
+  /** Null unless this hold has the lock. */
   @ReadOnly
   @Nullable
   ClusterNode nodeOf(UUID hold) {

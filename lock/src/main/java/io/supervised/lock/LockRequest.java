@@ -2,8 +2,6 @@ package io.supervised.lock;
 
 import io.supervised.Child;
 import io.supervised.ClusterNode;
-import io.supervised.NoSuchChildException;
-import io.supervised.WrongTypeException;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of one hold to its lock. */
@@ -15,16 +13,7 @@ final class LockRequest extends HoldRequest<LockChild> {
 
   /** Returns the fence, or 0 if the lock is held. */
   long acquire(String owner) {
-    return acquireBy(() -> callAcquire(owner));
-  }
-
-  private long callAcquire(String owner) {
-    try {
-      return child().call(lock -> lock.acquireFor(id(), owner));
-    } catch (WrongTypeException | NoSuchChildException previousVersion) {
-      // the node of the lock lacks that method
-      return child().call(lock -> lock.acquire(id()));
-    }
+    return acquireBy(() -> child().call(lock -> lock.acquireFor(id(), owner)));
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.supervised.lock;
 
 import io.supervised.ClusterNode;
-import io.supervised.NoSuchChildException;
 import io.supervised.QuorumLostException;
 import io.supervised.Supervisor;
-import io.supervised.WrongTypeException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +20,7 @@ final class LossWatch {
   /** A new wait reads again, and so notices if this node has rejoined as another incarnation between two checks. */
   private static final Duration WAIT = Duration.ofSeconds(10);
 
-  /** Spaces the waits that fail at once, as they do at a lock on a node of the previous version. */
+  /** Spaces the waits that fail at once, as they do while the lock is unreachable. */
   private static final long MIN_NANOS_BETWEEN_WAITS = TimeUnit.SECONDS.toNanos(1);
 
   private enum Status {
@@ -60,8 +58,6 @@ final class LossWatch {
       return isLocal(claim.node());
     } catch (QuorumLostException cutOff) {
       return false;
-    } catch (WrongTypeException | NoSuchChildException previousVersion) {
-      return true; // the node of the lock lacks that method, and has no other that only reads
     }
   }
 

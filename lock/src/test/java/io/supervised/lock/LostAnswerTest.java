@@ -10,14 +10,12 @@ import io.supervised.ClusterNode;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.QuorumLostException;
 import io.supervised.Supervisor;
-import io.supervised.WrongTypeException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("proves:locks")
 class LostAnswerTest {
+
+  private static final ClusterNode NODE = new ClusterNode("a", new UUID(1, 1));
 
   private final FencedLocks locks = new FencedLocks();
   private final CompletableFuture<UUID> acquired = new CompletableFuture<>();
@@ -39,6 +39,7 @@ class LostAnswerTest {
         Supervisor.class, (proxy, method, arguments) -> switch (method.getName()) {
           case "child" -> child();
           case "hasQuorum" -> reachable;
+          case "localNode" -> NODE;
           default -> Optional.empty();
         });
   }
@@ -65,7 +66,7 @@ class LostAnswerTest {
   }
 
   @Test
-  void a_lock_of_the_previous_version_counts_as_held_while_this_node_has_quorum()
+  void a_hold_stays_lost_when_the_quorum_returns_and_is_released_only_by_its_holder()
       throws InterruptedException {
     Hold hold = locks.tryLock("stock", Duration.ZERO).orElseThrow();
     assertThat(hold.isHeld()).isTrue();
@@ -106,14 +107,14 @@ class LostAnswerTest {
   private final class Lock extends LockChild {
 
     @Override
-    long acquireFor(UUID asking, @Nullable String askingOwner) {
+    long acquireFor(UUID asking, String askingOwner) {
       acquired.complete(asking);
       return 1;
     }
 
     @Override
     ClusterNode nodeOf(UUID hold) {
-      throw new WrongTypeException("no such method");
+      return NODE;
     }
 
     @Override

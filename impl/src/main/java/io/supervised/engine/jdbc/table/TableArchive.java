@@ -267,7 +267,7 @@ final class TableArchive implements EntryArchive {
         return Set.of();
       }
       List<String> ids = rows.stream().map(Row::id).toList();
-      if (isIndexed()) { // a departed node of the level 2 release may have written them late
+      if (isIndexed()) { // a write that raced with the migration may lack the columns
         migration.reindex(connection, ids);
       }
       return storedOf(connection, rows);
