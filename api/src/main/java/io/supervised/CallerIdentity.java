@@ -63,12 +63,9 @@ public interface CallerIdentity {
    * @param <X> the checked exception of the block
    * @return the result of the block
    * @throws X if the block throws it
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default <V extends @Nullable Object, X extends Exception> V callAs(
-      String name, Set<String> roles, Work<V, X> work) throws X {
-    throw new UnsupportedOperationException("callAs");
-  }
+  <V extends @Nullable Object, X extends Exception> V callAs(
+      String name, Set<String> roles, Work<V, X> work) throws X;
 
   /**
    * As {@link #runAs(String, Set, Task)}, for the user of a Jakarta WebSocket session, with the roles that this user had at the handshake.
@@ -96,12 +93,9 @@ public interface CallerIdentity {
    * @param <X> the checked exception of the block
    * @return the result of the block
    * @throws X if the block throws it
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default <V extends @Nullable Object, X extends Exception> V callAs(
-      @Nullable Principal user, Work<V, X> work) throws X {
-    throw new UnsupportedOperationException("callAs");
-  }
+  <V extends @Nullable Object, X extends Exception> V callAs(
+      @Nullable Principal user, Work<V, X> work) throws X;
 
   private static <X extends Exception> Work<Boolean, X> withResult(Task<X> task) {
     return () -> {

@@ -109,9 +109,7 @@ public interface Child<T> {
    * @throws SerializationException if an argument cannot be serialized
    * @throws IllegalArgumentException if the lambda does not call exactly one method
    */
-  default CompletionStage<Void> runAsync(Command<? super T, ?> call) {
-    throw new UnsupportedOperationException("runAsync");
-  }
+  CompletionStage<Void> runAsync(Command<? super T, ?> call);
 
   /**
    * Makes a one-way (fire-and-forget) call. It is ordered with other calls and runs at most once.
@@ -162,10 +160,8 @@ public interface Child<T> {
    * @throws OverloadedException if this node has 100,000 waits and subscriptions
    * @throws NotExecutedException if this node is not running
    */
-  default <R extends @Nullable Object> CompletionStage<R> await(
-      Call<? super T, R, ?> read, Predicate<? super R> condition, Duration timeout) {
-    throw new UnsupportedOperationException("await");
-  }
+  <R extends @Nullable Object> CompletionStage<R> await(
+      Call<? super T, R, ?> read, Predicate<? super R> condition, Duration timeout);
 
   /**
    * Publishes the result of a {@link ReadOnly} method: first the present one, and then a new one whenever a commit has changed it.
@@ -198,9 +194,7 @@ public interface Child<T> {
    * @throws SerializationException if an argument cannot be serialized
    * @throws NotExecutedException if this node is not running
    */
-  default <R> Flow.Publisher<R> watch(Call<? super T, R, ?> read) {
-    throw new UnsupportedOperationException("watch");
-  }
+  <R> Flow.Publisher<R> watch(Call<? super T, R, ?> read);
 
   /**
    * Returns a proxy whose methods call the child, like an injected bean. Methods that return a
@@ -242,9 +236,7 @@ public interface Child<T> {
    * @throws IllegalArgumentException if the key is null, blank or too long
    * @see IdempotencyKey
    */
-  default Child<T> withIdempotencyKey(String key) {
-    throw new UnsupportedOperationException("withIdempotencyKey");
-  }
+  Child<T> withIdempotencyKey(String key);
 
   /**
    * Selects a method of a child and its arguments, for a call that returns a result.

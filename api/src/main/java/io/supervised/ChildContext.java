@@ -25,9 +25,7 @@ public interface ChildContext {
   String name();
 
   /** {@return the id of a {@link SupervisedEntity}, as accepted by {@link Entities#get(String)}} For any other child it is the {@link #name()}. */
-  default String id() {
-    return name();
-  }
+  String id();
 
   /**
    * {@return the name of the child's supervisor} It is one of {@code supervised.supervisors}, or
@@ -64,9 +62,7 @@ public interface ChildContext {
    * @return the caller; empty outside a call to this child, for example in a scheduled task, in
    *     {@code @PostConstruct} or on another thread
    */
-  default Optional<Caller> caller() {
-    return Optional.empty();
-  }
+  Optional<Caller> caller();
 
   /**
    * Checks whether this activation is still active. The result changes as soon as the supervisor
@@ -82,9 +78,7 @@ public interface ChildContext {
    *
    * @return the reason; empty until the supervisor decides to stop the instance
    */
-  default Optional<StopReason> stopReason() {
-    return Optional.empty();
-  }
+  Optional<StopReason> stopReason();
 
   /**
    * Saves the kept state that a {@linkplain Run work loop} has changed. Call it where the fields are consistent, for example after each
@@ -98,9 +92,7 @@ public interface ChildContext {
    *     replication has failed, or the thread was interrupted, whose interrupt status then remains set
    * @throws IllegalStateException if a call, timer or life-cycle callback of this child invokes it; their changes are saved when they end
    */
-  default void checkpoint() {
-    throw new UnsupportedOperationException("checkpoint");
-  }
+  void checkpoint();
 
   /**
    * Schedules a task to run once. Like a call, the task is queued in the mailbox and runs with the
@@ -136,9 +128,7 @@ public interface ChildContext {
   Scheduled scheduleEvery(Duration period, Runnable task);
 
   /** {@return the time by which reminders fire} It is the node's wall clock, unless a test has advanced it. */
-  default Instant now() {
-    return Instant.now();
-  }
+  Instant now();
 
   /**
    * Sets a reminder that is due after a delay; see {@link #remind(String, Instant, Object)}.
@@ -171,9 +161,7 @@ public interface ChildContext {
    * @throws OutboxFullException if pending reminders and messages would exceed four times {@code supervised.state.max-size}
    * @throws SupervisedException if this activation has taken its last snapshot
    */
-  default void remind(String name, Instant due, Object message) {
-    throw new UnsupportedOperationException("remind");
-  }
+  void remind(String name, Instant due, Object message);
 
   /**
    * Sets a reminder that fires after one period and then at a fixed rate, until it is cancelled. After several missed periods it fires once.
@@ -183,9 +171,7 @@ public interface ChildContext {
    * @param period 1 ms to 1,000 years
    * @param message for a {@link Receive} method of this child
    */
-  default void remindEvery(String name, Duration period, Object message) {
-    throw new UnsupportedOperationException("remindEvery");
-  }
+  void remindEvery(String name, Duration period, Object message);
 
   /**
    * Sets a reminder that fires at a first time and then at a fixed rate, until it is cancelled. If the first time has passed, the reminder
@@ -198,9 +184,7 @@ public interface ChildContext {
    * @param period 1 ms to 1,000 years
    * @param message for a {@link Receive} method of this child
    */
-  default void remindEvery(String name, Instant first, Duration period, Object message) {
-    throw new UnsupportedOperationException("remindEvery");
-  }
+  void remindEvery(String name, Instant first, Duration period, Object message);
 
   /**
    * Sets a reminder that fires at the times of a cron expression, beginning with the next one, until it is cancelled. After several missed
@@ -217,9 +201,7 @@ public interface ChildContext {
    *     {@link Receive} method accepts the message
    * @throws SupervisedException if cron-utils is missing, or the cluster still has a node of a release without this method
    */
-  default void remindByCron(String name, String expression, ZoneId zone, Object message) {
-    throw new UnsupportedOperationException("remindByCron");
-  }
+  void remindByCron(String name, String expression, ZoneId zone, Object message);
 
   /**
    * Cancels a reminder. The cancellation is committed or rolled back with the state.
@@ -227,14 +209,10 @@ public interface ChildContext {
    * @param name the name of the reminder
    * @return false if there is none of that name
    */
-  default boolean cancelReminder(String name) {
-    return false;
-  }
+  boolean cancelReminder(String name);
 
   /** {@return the pending reminders, the earliest first} The list includes the changes of the running call, and a reminder that is being handled. */
-  default List<Reminder> reminders() {
-    return List.of();
-  }
+  List<Reminder> reminders();
 
   /**
    * Sends a message to a child's {@link Receive} method if the running call commits.
@@ -258,7 +236,5 @@ public interface ChildContext {
    * @throws OutboxFullException if the outbox is full for this receiver, or has reached its size limit
    * @throws SupervisedException if this activation has taken its last snapshot
    */
-  default void sendReliably(Child<?> receiver, Object message) {
-    throw new UnsupportedOperationException("sendReliably");
-  }
+  void sendReliably(Child<?> receiver, Object message);
 }

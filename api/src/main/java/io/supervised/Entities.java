@@ -155,9 +155,7 @@ public interface Entities<T> {
    * @throws NotExecutedException if the responsible node does not answer in time, or a node runs a release of Supervised without this method
    * @throws SerializationException if the state is on another node, and is larger than {@code supervised.call.max-bytes}
    */
-  default <V extends Record> Optional<V> read(String id, Class<V> view) {
-    throw new UnsupportedOperationException("read");
-  }
+  <V extends Record> Optional<V> read(String id, Class<V> view);
 
   /**
    * As {@link #read(String, Class)}, for an id that is a number.
@@ -202,9 +200,7 @@ public interface Entities<T> {
    *     the state while the undelivered events of that id exceeded the size limit of a state, or on a node of 0.1.0-M6
    * @throws StateUnavailableException if this release of the application cannot read the state
    */
-  default <V extends Record> Optional<V> lastState(EntityEnded ended, Class<V> view) {
-    throw new UnsupportedOperationException("lastState");
-  }
+  <V extends Record> Optional<V> lastState(EntityEnded ended, Class<V> view);
 
   /**
    * Deletes an entity with its state, reminders and idempotency keys, with the guarantees of {@link Supervisor#terminateChild}. It never
@@ -263,7 +259,5 @@ public interface Entities<T> {
    * @return the query, which has not run yet
    * @throws IllegalStateException if this node lacks the bean
    */
-  default EntityQuery query() {
-    throw new UnsupportedOperationException("query");
-  }
+  EntityQuery query();
 }

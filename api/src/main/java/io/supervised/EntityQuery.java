@@ -64,11 +64,8 @@ public interface EntityQuery {
    * @param field the name of an indexed field that is not a collection
    * @param value the value, or null
    * @return the restricted query
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default EntityQuery notEqualTo(String field, @Nullable Object value) {
-    throw new UnsupportedOperationException("notEqualTo");
-  }
+  EntityQuery notEqualTo(String field, @Nullable Object value);
 
   /**
    * Requires that a field is greater than or equal to a value.
@@ -76,11 +73,8 @@ public interface EntityQuery {
    * @param field the name of an indexed field that is not a collection
    * @param value the inclusive lower bound
    * @return the restricted query
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default EntityQuery atLeast(String field, Object value) {
-    throw new UnsupportedOperationException("atLeast");
-  }
+  EntityQuery atLeast(String field, Object value);
 
   /**
    * Requires that a field is less than or equal to a value.
@@ -88,11 +82,8 @@ public interface EntityQuery {
    * @param field the name of an indexed field that is not a collection
    * @param value the inclusive upper bound
    * @return the restricted query
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default EntityQuery atMost(String field, Object value) {
-    throw new UnsupportedOperationException("atMost");
-  }
+  EntityQuery atMost(String field, Object value);
 
   /**
    * Requires that a field is greater than a value.
@@ -205,11 +196,8 @@ public interface EntityQuery {
    * @param field the name of an indexed number that is not a collection
    * @return the sum; zero if there is no value
    * @throws ArithmeticException if a value is infinite, is not a number, or has a scale beyond ±10,000
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default BigDecimal sum(String field) {
-    throw new UnsupportedOperationException("sum");
-  }
+  BigDecimal sum(String field);
 
   /**
    * Counts the matching entities for each value of a field. For a collection, an entity counts once for each distinct element. Values that
@@ -219,9 +207,6 @@ public interface EntityQuery {
    * @param field the name of an indexed field
    * @return an unmodifiable map in the ascending order of the values, which have the declared class; it has the key null if a value is null
    * @throws IllegalStateException if there are more than {@value #MAX_GROUPS} values
-   * @throws UnsupportedOperationException if the application has implemented this interface without this method
    */
-  default Map<Object, Long> countBy(String field) {
-    throw new UnsupportedOperationException("countBy");
-  }
+  Map<Object, Long> countBy(String field);
 }

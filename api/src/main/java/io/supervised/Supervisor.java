@@ -94,9 +94,7 @@ public interface Supervisor {
    * @return the entities
    * @throws IllegalArgumentException if the type does not identify one entity type
    */
-  default <T> Entities<T> entities(Class<T> type) {
-    throw new UnsupportedOperationException("entities");
-  }
+  <T> Entities<T> entities(Class<T> type);
 
   // Start, stop and move children
 
@@ -229,9 +227,7 @@ public interface Supervisor {
    * @param name a child's name
    * @return true if {@link #find} finds the child or it is passivated
    */
-  default boolean exists(String name) {
-    return find(name).isPresent() || isPassivated(name);
-  }
+  boolean exists(String name);
 
   /**
    * Checks whether a child is passivated. This does not activate it.
@@ -239,9 +235,7 @@ public interface Supervisor {
    * @param name a child's name
    * @return false if it has an instance, is about to get one, or does not exist
    */
-  default boolean isPassivated(String name) {
-    return false;
-  }
+  boolean isPassivated(String name);
 
   /**
    * Returns the last published status of a child.
@@ -314,18 +308,14 @@ public interface Supervisor {
    * @return a page
    * @throws IllegalArgumentException if the limit is less than 1, or {@code from} is not a cursor
    */
-  default PassivatedPage passivatedChildren(@Nullable String from, int limit) {
-    return new PassivatedPage(List.of(), Optional.empty());
-  }
+  PassivatedPage passivatedChildren(@Nullable String from, int limit);
 
   /**
    * Returns the number of passivated children in the cluster.
    *
    * @return the number; the cost grows with the number of all children
    */
-  default long countPassivatedChildren() {
-    return 0;
-  }
+  long countPassivatedChildren();
 
   // Locate a child
 
@@ -400,9 +390,7 @@ public interface Supervisor {
    * @param node an incarnation of a node, as in the event
    * @return {@link Departure#UNKNOWN} unless this node is running and has learned how that one departed
    */
-  default Departure departureOf(ClusterNode node) {
-    return Departure.UNKNOWN;
-  }
+  Departure departureOf(ClusterNode node);
 
   /**
    * Checks whether this node holds a lease from a quorum of the cluster. Only then may it run
@@ -481,9 +469,7 @@ public interface Supervisor {
    *
    * @return the activation; empty on other threads, including those that a child hands work to
    */
-  default Optional<ChildActivation> currentActivation() {
-    return Optional.empty();
-  }
+  Optional<ChildActivation> currentActivation();
 
   /**
    * Returns the codec for the values that a library stores for a bean. Using it requires a running node.
@@ -491,9 +477,7 @@ public interface Supervisor {
    * @param bean a supervised class, among whose types the codec looks for a moved or renamed class
    * @return the codec
    */
-  default ValueCodec codec(Class<?> bean) {
-    throw new UnsupportedOperationException("codec");
-  }
+  ValueCodec codec(Class<?> bean);
 
   /**
    * Returns the outbox through which a library joins JTA transactions, without any remote call.
@@ -501,24 +485,16 @@ public interface Supervisor {
    * @param receiver the name of the library's {@link io.supervised.spi.OutboxReceiver}
    * @return the outbox
    */
-  default Outbox outbox(String receiver) {
-    throw new UnsupportedOperationException("outbox");
-  }
+  Outbox outbox(String receiver);
 
   /** {@return the entity classes of this node by the names of their types, for a library} It covers all modules of an EAR. */
-  default Map<String, Class<?>> entityTypes() {
-    throw new UnsupportedOperationException("entityTypes");
-  }
+  Map<String, Class<?>> entityTypes();
 
   /** {@return whether this thread runs a {@link UnitOfWork}, which its blocking calls to entities join} */
-  default boolean isInUnitOfWork() {
-    throw new UnsupportedOperationException("isInUnitOfWork");
-  }
+  boolean isInUnitOfWork();
 
   /** {@return the node's classification of exceptions, for a library} Using it requires no running node. */
-  default Failures failures() {
-    throw new UnsupportedOperationException("failures");
-  }
+  Failures failures();
 
   /**
    * Checks the user of this thread as a call would, for a library that answers without one. It uses the annotations on
@@ -528,7 +504,5 @@ public interface Supervisor {
    * @param method one of its methods
    * @throws CallDeniedException if the user may not call that method
    */
-  default void checkRoles(Class<?> bean, Method method) {
-    throw new UnsupportedOperationException("checkRoles");
-  }
+  void checkRoles(Class<?> bean, Method method);
 }

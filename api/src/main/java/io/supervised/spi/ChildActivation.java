@@ -50,19 +50,13 @@ public interface ChildActivation {
   Optional<Instant> lastRestore();
 
   /** {@return the highest format level that all members support} It never falls while the cluster runs. */
-  default int formatLevel() {
-    throw new UnsupportedOperationException("formatLevel");
-  }
+  int formatLevel();
 
   /** {@return the class of the bean, and not a subclass that the container has generated} */
-  default Class<?> beanClass() {
-    throw new UnsupportedOperationException("beanClass");
-  }
+  Class<?> beanClass();
 
   /** {@return the user, trace and propagated values that a call of this thread would carry, in a form to be stored} */
-  default List<String> callContext() {
-    throw new UnsupportedOperationException("callContext");
-  }
+  List<String> callContext();
 
   /**
    * Returns the {@linkplain #callContext() context} for a reliable message that this child is to send later on behalf of
@@ -73,9 +67,7 @@ public interface ChildActivation {
    * @return the context, in a form to be stored
    * @throws io.supervised.NotExecutedException if that node does not answer in time
    */
-  default List<String> contextOfMessageTo(Child<?> receiver) {
-    throw new UnsupportedOperationException("contextOfMessageTo");
-  }
+  List<String> contextOfMessageTo(Child<?> receiver);
 
   /**
    * Sends a message as {@link ChildContext#sendReliably} does, but with a stored context in place of that of this thread.
@@ -85,9 +77,7 @@ public interface ChildActivation {
    * @param message a supported value
    * @param context from {@link #contextOfMessageTo}, on any node; empty for an anonymous message
    */
-  default void sendReliably(Child<?> receiver, Object message, List<String> context) {
-    throw new UnsupportedOperationException("sendReliably");
-  }
+  void sendReliably(Child<?> receiver, Object message, List<String> context);
 
   /**
    * Runs code of this child on this thread, as if a call with that context had invoked it. No role is checked.
@@ -96,9 +86,7 @@ public interface ChildActivation {
    * @param code its exceptions are passed on
    * @throws io.supervised.NotExecutedException if a propagator fails
    */
-  default void runInContext(List<String> context, Runnable code) {
-    throw new UnsupportedOperationException("runInContext");
-  }
+  void runInContext(List<String> context, Runnable code);
 
   /**
    * Runs code on this thread, and asks a guard before the thread calls, starts or stops a child, reads or queries
@@ -107,9 +95,7 @@ public interface ChildActivation {
    * @param guard gets a description, such as "a call to child 'cart/1'", and throws to prevent the access
    * @param code its exceptions are passed on
    */
-  default void runGuarded(Consumer<String> guard, Runnable code) {
-    throw new UnsupportedOperationException("runGuarded");
-  }
+  void runGuarded(Consumer<String> guard, Runnable code);
 
   /**
    * Reports, during a call, that this child needs an operator, by a reminder that is parked from the beginning. It is listed as a
@@ -119,9 +105,7 @@ public interface ChildActivation {
    * @param message for a {@link io.supervised.Receive} method of this child
    * @param reason shown as its last failure, so it must contain no secret
    */
-  default void parkReminder(String name, Object message, String reason) {
-    throw new UnsupportedOperationException("parkReminder");
-  }
+  void parkReminder(String name, Object message, String reason);
 
   /**
    * Waits until reads and queries see the units of work that this entity has committed. A caller of a unit waits for
@@ -130,9 +114,7 @@ public interface ChildActivation {
    * @param patience how long to block
    * @return false if a participant has not applied one by then; ask again in a later call
    */
-  default boolean awaitCommittedUnits(Duration patience) {
-    throw new UnsupportedOperationException("awaitCommittedUnits");
-  }
+  boolean awaitCommittedUnits(Duration patience);
 
   /**
    * Reports that the call on this thread has got something from a child with {@link Coordination}, such as a permit. If
@@ -141,9 +123,7 @@ public interface ChildActivation {
    *
    * @return reports that the effect has been reversed, as by the release of a lock. Any thread may run it, also twice.
    */
-  default Runnable recordEffect() {
-    throw new UnsupportedOperationException("recordEffect");
-  }
+  Runnable recordEffect();
 
   /**
    * Runs background work on a thread of its own, beside the calls of the child, and within its contexts and a new
@@ -153,9 +133,7 @@ public interface ChildActivation {
    * @param work must not use the kept fields. Its exception is logged.
    * @return false if the child is not active yet or stops, or the node cannot create a thread; the work never runs then
    */
-  default boolean fork(Runnable work) {
-    throw new UnsupportedOperationException("fork");
-  }
+  boolean fork(Runnable work);
 
   /**
    * As {@link #fork}, but without a request, so that {@link #runHandler} can begin and end one.
@@ -163,9 +141,7 @@ public interface ChildActivation {
    * @param work as for {@link #fork}
    * @return as {@link #fork} does
    */
-  default boolean forkWithoutRequest(Runnable work) {
-    throw new UnsupportedOperationException("forkWithoutRequest");
-  }
+  boolean forkWithoutRequest(Runnable work);
 
   /**
    * Runs code that invokes a handler, on the thread of {@link #forkWithoutRequest}. The code has the JNDI names, class
@@ -186,10 +162,8 @@ public interface ChildActivation {
    * @throws io.supervised.NotExecutedException if a propagator fails
    * @throws Exception what the code throws
    */
-  default <V extends @Nullable Object> V runHandler(HandlerCall call, Callable<V> code)
-      throws Exception {
-    throw new UnsupportedOperationException("runHandler");
-  }
+  <V extends @Nullable Object> V runHandler(HandlerCall call, Callable<V> code)
+      throws Exception;
 
   /**
    * Has a failure logged, unless this node has logged one of its kind within the last minute. The node later logs the number
@@ -201,33 +175,23 @@ public interface ChildActivation {
    * @param log runs on this thread, and gets the exception as {@link Failures#forLog} returns it. If one of its texts is
    *     not a single line of at most 1,000 characters, it gets a copy with such texts.
    */
-  default void logThrottled(
-      String subject, String event, Throwable failure, Consumer<Throwable> log) {
-    throw new UnsupportedOperationException("logThrottled");
-  }
+  void logThrottled(
+      String subject, String event, Throwable failure, Consumer<Throwable> log);
 
   /** {@return whether the node has interrupted the forked work} The application's code may have cleared the flag of a thread. */
-  default boolean isForkedWorkInterrupted() {
-    throw new UnsupportedOperationException("isForkedWorkInterrupted");
-  }
+  boolean isForkedWorkInterrupted();
 
   /**
    * {@return the context of this child, if it is an entity whose call runs on this thread and will commit} A reliable
    * message that is sent through it commits with that call. It is empty in a read-only call and in background work.
    */
-  default Optional<ChildContext> committingEntity() {
-    throw new UnsupportedOperationException("committingEntity");
-  }
+  Optional<ChildContext> committingEntity();
 
   /** {@return the labels of this node, from {@code supervised.node.labels}} */
-  default Set<String> nodeLabels() {
-    throw new UnsupportedOperationException("nodeLabels");
-  }
+  Set<String> nodeLabels();
 
   /** {@return whether this node shuts down, or is drained while another node can take its work} */
-  default boolean isNodeDraining() {
-    throw new UnsupportedOperationException("isNodeDraining");
-  }
+  boolean isNodeDraining();
 
   /**
    * Blocks a call until the state from before it is replicated, with the changes of {@link io.supervised.AfterRestore}
@@ -235,7 +199,5 @@ public interface ChildActivation {
    *
    * @throws io.supervised.OutcomeUnknownException if the write is not confirmed
    */
-  default void replicateRestoredState() {
-    throw new UnsupportedOperationException("replicateRestoredState");
-  }
+  void replicateRestoredState();
 }

@@ -36,7 +36,5 @@ public interface ValueCodec {
    * @return the value
    * @throws io.supervised.SerializationException as {@link #decode} does, and on a strict node if a field would be lost
    */
-  default Object decodeForDelivery(byte[] encoded) {
-    return decode(encoded);
-  }
+  Object decodeForDelivery(byte[] encoded);
 }

@@ -2,42 +2,26 @@ package io.supervised.faults.node;
 
 import io.supervised.ChildContext;
 import io.supervised.ClusterNode;
-import io.supervised.Scheduled;
 import io.supervised.Token;
-import java.time.Duration;
-import java.util.List;
+import java.lang.reflect.Proxy;
 import java.util.UUID;
 
 /** A child as a test wants it. */
-record FixedChild(int index, Token token, boolean isActive) implements ChildContext {
+final class FixedChild {
 
-  @Override
-  public String name() {
-    return "worker-" + index;
-  }
+  private FixedChild() {}
 
-  @Override
-  public List<Object> arguments() {
-    return List.of();
-  }
-
-  @Override
-  public String supervisor() {
-    return "";
-  }
-
-  @Override
-  public ClusterNode node() {
-    return new ClusterNode("a", new UUID(1, 1));
-  }
-
-  @Override
-  public Scheduled schedule(Duration delay, Runnable task) {
-    throw new UnsupportedOperationException("nothing runs by the clock here");
-  }
-
-  @Override
-  public Scheduled scheduleEvery(Duration period, Runnable task) {
-    throw new UnsupportedOperationException("nothing runs by the clock here");
+  static ChildContext of(int index, Token token, boolean active) {
+    return (ChildContext) Proxy.newProxyInstance(
+        FixedChild.class.getClassLoader(),
+        new Class<?>[] {ChildContext.class},
+        (_, method, _) -> switch (method.getName()) {
+          case "name" -> "worker-" + index;
+          case "index" -> index;
+          case "token" -> token;
+          case "isActive" -> active;
+          case "node" -> new ClusterNode("a", new UUID(1, 1));
+          default -> throw new UnsupportedOperationException(method.getName());
+        });
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.faults.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.ChildContext;
 import io.supervised.Token;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -54,7 +55,7 @@ class RecordedInstancesTest {
   @Test
   void an_activation_is_written_from_its_beginning_to_its_end() throws IOException {
     RecordedInstances idle = RecordedInstances.workers(log, detector, 0);
-    idle.create(new FixedChild(1, token(1), true)).destroy();
+    idle.create(FixedChild.of(1, token(1), true)).destroy();
     assertThat(written())
         .extracting(Event::kind)
         .containsExactly(EventKind.ACT_BEGIN, EventKind.ACT, EventKind.DEA_BEGIN, EventKind.DEA);
@@ -67,8 +68,8 @@ class RecordedInstancesTest {
   @Test
   void a_second_activation_at_the_same_time_is_seen_by_the_detector() throws IOException {
     RecordedInstances idle = RecordedInstances.workers(log, detector, 0);
-    idle.create(new FixedChild(1, token(1), true));
-    idle.create(new FixedChild(1, token(2), true));
+    idle.create(FixedChild.of(1, token(1), true));
+    idle.create(FixedChild.of(1, token(2), true));
     assertThat(written())
         .filteredOn(event -> event.kind() == EventKind.DOUBLE)
         .singleElement()
@@ -77,7 +78,7 @@ class RecordedInstancesTest {
 
   @Test
   void a_worker_has_numbered_effects_until_it_is_interrupted() throws Exception {
-    Thread loop = work(new FixedChild(0, token(1), true));
+    Thread loop = work(FixedChild.of(0, token(1), true));
     Awaitility.await()
         .until(() -> written().stream()
             .anyMatch(event -> event.kind() == EventKind.EFFECT && event.effect() == 3));
@@ -91,7 +92,7 @@ class RecordedInstancesTest {
 
   @Test
   void a_worker_that_is_not_active_waits_without_an_effect() throws Exception {
-    Thread loop = work(new FixedChild(0, token(1), false));
+    Thread loop = work(FixedChild.of(0, token(1), false));
     Awaitility.await().until(() -> loop.getState() == Thread.State.TIMED_WAITING);
     loop.interrupt();
     loop.join();
@@ -99,7 +100,7 @@ class RecordedInstancesTest {
   }
 
   /** Runs the work loop as the engine does. */
-  private Thread work(FixedChild child) {
+  private Thread work(ChildContext child) {
     RecordedInstances working = RecordedInstances.workers(log, detector, PAUSE_MILLIS);
     Instance instance = working.create(child);
     Method method =
