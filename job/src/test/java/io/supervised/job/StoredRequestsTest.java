@@ -56,6 +56,8 @@ class StoredRequestsTest {
       assertThat(resultOf(confirmations(node).job("job"))).isEqualTo("confirmed job");
       assertThat(shop.runsOf("job")).containsExactly(new Run("job", false, "ada"));
       assertThat(confirmations(node).job("cancelled").status()).isEqualTo(JobStatus.CANCELLED);
+      assertThat(confirmations(node).job("withdrawn").status()).isEqualTo(JobStatus.CANCELLED);
+      assertThat(shop.runsOf("withdrawn")).isEmpty();
       assertThat(confirmations(node)
               .batch("batch")
               .whenDone(SOON)
