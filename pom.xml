@@ -336,6 +336,10 @@
                 <exclude>io.supervised.spi.Sweep</exclude>
                 <exclude>io.supervised.spi.SweptBy</exclude>
               </excludes>
+              <!-- an internal class of the previous supervised-lock implements it -->
+              <ignoreMissingClassesByRegularExpressions>
+                <ignoreMissingClassesByRegularExpression>io\.supervised\.spi\.Sweep.*</ignoreMissingClassesByRegularExpression>
+              </ignoreMissingClassesByRegularExpressions>
             </parameter>
           </configuration>
           <executions>
