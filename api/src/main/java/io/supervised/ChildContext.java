@@ -199,7 +199,7 @@ public interface ChildContext {
    * @param message for a {@link Receive} method of this child
    * @throws IllegalArgumentException if an argument is null, the expression is malformed or names a date that does not exist, or no
    *     {@link Receive} method accepts the message
-   * @throws SupervisedException if cron-utils is missing, or the cluster still has a node of a release without this method
+   * @throws SupervisedException if cron-utils is missing
    */
   void remindByCron(String name, String expression, ZoneId zone, Object message);
 

@@ -18,7 +18,7 @@ public enum Departure {
 
   /**
    * The node is still a member, or the local node has not learned how it departed. That is possible if the local node was not a member or
-   * was cut off at the time, or if the cluster still accepts nodes of a version without this information.
+   * was cut off at the time.
    */
   UNKNOWN
 }

@@ -152,7 +152,7 @@ public interface Entities<T> {
    *     a field, or if the entity has no state with {@link Durability#EACH_CALL}
    * @throws IllegalStateException if this node lacks the bean, or the record refuses the values
    * @throws StateUnavailableException if the state is lost, or this release of the application cannot read it
-   * @throws NotExecutedException if the responsible node does not answer in time, or a node runs a release of Supervised without this method
+   * @throws NotExecutedException if the responsible node does not answer in time
    * @throws SerializationException if the state is on another node, and is larger than {@code supervised.call.max-bytes}
    */
   <V extends Record> Optional<V> read(String id, Class<V> view);
@@ -197,7 +197,7 @@ public interface Entities<T> {
    * @return the view; empty if the entity was of another type or supervisor, or never had a state
    * @throws IllegalArgumentException as {@link #read(String, Class)} does, so a {@link Secret} field cannot be read
    * @throws IllegalStateException if this thread does not run an observer of that event; or if a successor has replaced
-   *     the state while the undelivered events of that id exceeded the size limit of a state, or on a node of 0.1.0-M6
+   *     the state while the undelivered events of that id exceeded the size limit of a state
    * @throws StateUnavailableException if this release of the application cannot read the state
    */
   <V extends Record> Optional<V> lastState(EntityEnded ended, Class<V> view);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each method throws {@link IllegalArgumentException} at once if the field is not indexed or a value does not fit its type. {@link #page},
  * {@link #ids}, {@link #count}, {@link #sum} and {@link #countBy} block, and never return a partial result. They throw {@link NotExecutedException} if a part of the data is
- * unreachable or unreadable, if an index is still being built, or if a node runs a release of Supervised without queries.
+ * unreachable or unreadable, or if an index is still being built.
  *
  * <p>Only Supervised implements this interface, and a release can add methods to it.
  */

@@ -162,8 +162,7 @@ public interface ChildActivation {
    * @throws io.supervised.NotExecutedException if a propagator fails
    * @throws Exception what the code throws
    */
-  <V extends @Nullable Object> V runHandler(HandlerCall call, Callable<V> code)
-      throws Exception;
+  <V extends @Nullable Object> V runHandler(HandlerCall call, Callable<V> code) throws Exception;
 
   /**
    * Has a failure logged, unless this node has logged one of its kind within the last minute. The node later logs the number
@@ -175,8 +174,7 @@ public interface ChildActivation {
    * @param log runs on this thread, and gets the exception as {@link Failures#forLog} returns it. If one of its texts is
    *     not a single line of at most 1,000 characters, it gets a copy with such texts.
    */
-  void logThrottled(
-      String subject, String event, Throwable failure, Consumer<Throwable> log);
+  void logThrottled(String subject, String event, Throwable failure, Consumer<Throwable> log);
 
   /** {@return whether the node has interrupted the forked work} The application's code may have cleared the flag of a thread. */
   boolean isForkedWorkInterrupted();

@@ -52,7 +52,7 @@ final class ExtensionState {
   private final StartupAndShutdown startupAndShutdown = new StartupAndShutdown();
   private final ModuleStarts modules = new ModuleStarts(runtime);
 
-  /** By bean class. */
+  /** By bean class, because {@link ObserverMethod#getDeclaringBean} returns null on OpenWebBeans. */
   private final Map<Class<?>, Class<? extends Annotation>> scopes = new ConcurrentHashMap<>();
 
   private @Nullable BeanManager container;

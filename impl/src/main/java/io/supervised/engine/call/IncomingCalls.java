@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe. */
 final class IncomingCalls {
 
-  /** The detail of a refusal by a child that had accepted the call. The level 2 release neither sends nor reads it. */
+  /** The detail of a refusal by a child that had accepted the call. */
   static final String FROM_MAILBOX = "mailbox";
 
   // The details of a refusal for overload.

@@ -147,7 +147,7 @@ public record ClusterOptions(
     return registry(distributed, replicas.copies());
   }
 
-  /** Members compare this text, and the level 1 release knows only the default number of copies. */
+  /** Members compare this text, so it is wire format. */
   static String registry(boolean distributed, int copies) {
     if (distributed && copies != ReplicaOptions.DEFAULT.copies()) {
       return "distributed with supervised.replicas=" + copies;

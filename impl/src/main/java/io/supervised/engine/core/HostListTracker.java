@@ -35,7 +35,7 @@ public final class HostListTracker {
     return isElastic(state.self()) ? HostList.heldBy(state.self()).stream().toList() : List.of();
   }
 
-  /** The lists to record in an epoch with these members. None if all hold the only list, as older releases require. */
+  /** The lists to record in an epoch with these members. None if all hold the only list. */
   static List<HostList> toRecord(State state, List<Member> members) {
     List<HostList> lists = after(state, members);
     return lists.size() == 1 && members.stream().allMatch(lists.get(0)::isHeldBy)

@@ -29,7 +29,7 @@ import java.util.UUID;
  */
 public final class LinkWatcher {
 
-  /** The format level from which nodes report their links. */
+  /** The format level from which nodes report their links. Only the recorded seeds of the simulation run below it. */
   static final int LEVEL = 3;
 
   private LinkWatcher() {}

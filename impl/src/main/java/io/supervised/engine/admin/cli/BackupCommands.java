@@ -198,9 +198,6 @@ final class BackupCommands {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int length = read(in, buffer); length >= 0; length = read(in, buffer)) {
           out.write(buffer, 0, length);
-          if (!bar.isShown()) {
-            progress(channel.position(), "bytes received");
-          }
         }
         channel.force(true);
         if (!interrupted) {

@@ -42,11 +42,6 @@ final class Progress implements AutoCloseable {
     }
   }
 
-  /** Whether the node has reported any progress. One of an earlier release reports none for a backup. */
-  synchronized boolean isShown() {
-    return shown;
-  }
-
   synchronized void complete() {
     if (shown) {
       show("100");

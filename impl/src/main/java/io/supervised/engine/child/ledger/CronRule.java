@@ -39,7 +39,7 @@ public record CronRule(String expression, String zone) {
     }
   }
 
-  /** The rule to store, which a node of an earlier release may have to evaluate. Requires that {@link #nextAfter} has succeeded. */
+  /** The rule in its stored form, by which a repeated registration is recognized. Requires that {@link #nextAfter} has succeeded. */
   public CronRule portable() {
     return new CronRule(SYNTAX.orElseThrow().portable(expression), zone);
   }

@@ -15,7 +15,7 @@ public interface CronSyntax {
    */
   Optional<Instant> next(String expression, ZoneId zone, Instant after);
 
-  /** Returns a valid expression in a form with the same times that every release can evaluate. Most expressions have that form already. */
+  /** Returns a valid expression in its stored form, which has the same times. Most expressions have that form already. */
   default String portable(String expression) {
     return expression;
   }

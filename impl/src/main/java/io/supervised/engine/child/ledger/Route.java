@@ -41,7 +41,7 @@ public sealed interface Route {
    * @param context the call context of the sender, such as its trace and user, and the name of the type
    */
   record ToChild(String child, long type, List<String> context) implements Route {
-    /** The name of the last entry of the context. The level 2 release neither writes nor uses it. */
+    /** The name of the last entry of the context. A route that was stored at level 2 lacks it. */
     private static final String TYPE = "\0type";
 
     /** The name of an entry that keeps a message from creating its receiver implicitly. Format level 8 ignores it. */

@@ -133,7 +133,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
     }
   }
 
-  /** The same for members that use the database with {@code refuse}. Each must deny it, which one of the level 3 release cannot. */
+  /** The same for members that use the database with {@code refuse}. Each must deny it. */
   public void requireNoSoleCopy(List<Member> strict) throws InterruptedException {
     List<Inquiry.Reply> replies =
         askForSoleCopy(strict.stream().map(Member::address).toList());

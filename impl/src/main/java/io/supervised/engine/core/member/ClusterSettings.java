@@ -26,7 +26,7 @@ public record ClusterSettings(
     String partition,
     String eligible) {
 
-  /** Replaces the quorum of a node that is not on its host list, so that older releases refuse it. */
+  /** Replaces the quorum of a node that is not on its host list. */
   public static final String UNLISTED = "unlisted";
 
   /** Stands for the addresses of nodes that register in a database. */

@@ -46,7 +46,7 @@ public record EpochRecord(
     hostLists = List.copyOf(hostLists);
   }
 
-  /** A record that format level 1 can express. */
+  /** A record without the optional parts. */
   public EpochRecord(Epoch epoch, Map<NodeId, Enrolled> enrolled, Map<NodeId, Address> ghosts) {
     this(epoch, enrolled, ghosts, List.of(), Epoch.NONE);
   }

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format level of members and clusters. A member announces its level as a label, which the level 1 release relays
- * unchanged. The level of a cluster is a function of its epoch, so all members agree on it without further messages.
+ * The format level of members and clusters. A member announces its level as a label.
+ * The level of a cluster is a function of its epoch, so all members agree on it without further messages.
  */
 public final class FormatLevels {
   private static final String PREFIX = "supervised.format:";

@@ -144,7 +144,7 @@ public sealed interface Message {
   record Rebalance() implements Message {}
 
   /**
-   * A member reports which nodes it reaches, both on the control connection and in the data grid. Format level 3.
+   * A member reports which nodes it reaches, both on the control connection and in the data grid.
    *
    * @param missing the members that it does not reach
    * @param candidates the nodes seeking admission that it reaches
@@ -169,7 +169,7 @@ public sealed interface Message {
 
   /**
    * A node has broken links to these members, so it must leave the data grid, and resign if it is a member. Members relay the leader's order,
-   * because the broken link may be the leader's. Format level 3.
+   * because the broken link may be the leader's.
    */
   record Exclude(Epoch epoch, NodeId node, List<Member> unreachable) implements Message {}
 

@@ -74,8 +74,8 @@ public record ApplicationIdentity(Set<String> labels) {
     if (clash.isPresent() || services) {
       return clash;
     }
-    Set<String> ours = ownBeansBeside(other);
-    Set<String> theirs = other.ownBeansBeside(this);
+    Set<String> ours = ownBeans();
+    Set<String> theirs = other.ownBeans();
     if (!ours.isEmpty() && !theirs.isEmpty() && Collections.disjoint(ours, theirs)) {
       return Optional.of(OperationLog.LOG.noCommonBean(theirs, ours));
     }
@@ -140,13 +140,6 @@ public record ApplicationIdentity(Set<String> labels) {
   Set<String> ownBeans() {
     Set<String> own = new TreeSet<>(beans());
     own.removeIf(this::isOfProduct);
-    return own;
-  }
-
-  /** The labels of an earlier release name no classes, so those of the other may have to tell. */
-  private Set<String> ownBeansBeside(ApplicationIdentity other) {
-    Set<String> own = ownBeans();
-    own.removeIf(other::isOfProduct);
     return own;
   }
 

@@ -81,7 +81,7 @@ public final class OperationIds {
     return owner.version() == END_VERSION;
   }
 
-  /** The termination by which the level 1 release stores and requests the passivation of a child. */
+  /** The termination as which the passivation of a child is stored. */
   public static UUID passivationOf(UUID start) {
     return UUID.nameUUIDFromBytes((start + " sleeps").getBytes(UTF_8));
   }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates the nodes of a data grid while they import their stores, so that each entry is sent once, and not at all if a member has done so
- * already. A node publishes its phase before it asks for the others', so of two nodes at least one sees the other. A node of the level 2 release
- * has no phase, and imports concurrently. Only the starting thread calls the methods.
+ * already. A node publishes its phase before it asks for the others', so of two nodes at least one sees the other.
+ * Only the starting thread calls the methods.
  */
 public final class ImportTurns {
 

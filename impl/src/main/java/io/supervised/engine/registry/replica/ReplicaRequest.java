@@ -71,7 +71,7 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
   static final ReplicaRequest<Boolean, Copy> COPY =
       new ReplicaRequest<>(9, FLAG, WireCodec.record(Copy.class, FLAG, VIEW), CONTROL);
 
-  /** The payload is ignored. A node of the level 2 release replies with a failure. */
+  /** The payload is ignored. */
   static final ReplicaRequest<Boolean, ImportTurns.Status> IMPORT =
       new ReplicaRequest<>(10, FLAG, ImportTurns.Status.CODEC, Duration.ofSeconds(1));
 
@@ -79,7 +79,7 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
   static final ReplicaRequest<ImportTurns.EntryBatch, Boolean> IMPORTED =
       new ReplicaRequest<>(11, ImportTurns.EntryBatch.CODEC, FLAG, PAGE);
 
-  /** The payload is whether to include the checksums. A node of the level 2 release replies with a failure. */
+  /** The payload is whether to include the checksums. */
   static final ReplicaRequest<Boolean, StoreComparison.Offer> STORED =
       new ReplicaRequest<>(12, FLAG, StoreComparison.Offer.CODEC, PAGE);
 }

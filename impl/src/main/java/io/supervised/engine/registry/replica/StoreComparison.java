@@ -64,7 +64,7 @@ public final class StoreComparison {
    * Publishes this node's checksums, and returns the indexes of those that differ between the members of a view.
    *
    * @param patient whether to keep waiting for a member that is still loading
-   * @return empty if a member does not take part, such as a running node or one of the level 2 release
+   * @return empty if a member does not take part, such as a running node
    */
   public Optional<BitSet> compare(long[] digests, GridView view, BooleanSupplier patient)
       throws InterruptedException {

@@ -22,7 +22,7 @@ public final class BeanLabels {
 
   private BeanLabels() {}
 
-  /** The labels of a node with these beans. The level 1 release ignores them unless the bare prefix is present too. */
+  /** The labels of a node with these beans. The bare prefix is a part of the wire format. */
   public static Set<String> of(Collection<String> beans) {
     return Stream.concat(Stream.of(PREFIX), beans.stream().map(BeanLabels::label))
         .collect(Collectors.toUnmodifiableSet());

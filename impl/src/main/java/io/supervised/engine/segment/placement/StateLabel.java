@@ -18,7 +18,7 @@ public record StateLabel(String bean, int version, int fingerprint) {
   private static final Pattern FORM =
       Pattern.compile(Pattern.quote(PREFIX) + "(.+):(\\d{1,10}):(\\p{XDigit}{1,8})");
 
-  /** Empty if the member lacks the bean, the bean has no state there, or the member runs the level 1 release. */
+  /** Empty if the member lacks the bean, or the bean has no state there. */
   public static Optional<StateLabel> of(Member member, String bean) {
     String start = PREFIX + bean + ":";
     return member.labels().stream()

@@ -124,14 +124,6 @@ class ApplicationIdentityTest {
   }
 
   @Test
-  void a_node_of_level_6_is_compared_by_the_names_of_its_beans() {
-    ApplicationIdentity old = new ApplicationIdentity(BeanLabels.of(List.of("cart", "fencedLock")));
-
-    assertThat(conflict(old, app("shop", Cart.class), false)).isEmpty();
-    assertThat(conflict(old, app("crm", Lead.class, FencedLock.class), false)).contains("[lead]");
-  }
-
-  @Test
   void only_equal_beans_of_its_own_show_that_an_application_was_renamed() {
     ApplicationIdentity shop = app("shop", Shop.Customer.class, FencedLock.class);
     assertThat(shop.hasSameBeansAs(app("ROOT", Shop.Customer.class))).isTrue();
