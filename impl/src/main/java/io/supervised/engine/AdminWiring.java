@@ -18,9 +18,9 @@ import io.supervised.engine.admin.entity.EntityRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ClusterUnits;
+import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.ReplicatedStates;
-import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.metrics.ClusterHistory;
 import io.supervised.engine.feature.outbox.NodeOutbox;
 import io.supervised.engine.node.Node;
@@ -81,7 +81,7 @@ final class AdminWiring {
         plan.beans(),
         configuration.supervisors().keySet());
     OperableRoutes operables = new OperableRoutes(supervisor, plan.beans());
-    WorkflowGuard workflows = new WorkflowGuard(plan.beans());
+    LibraryRules libraries = new LibraryRules(plan.beans());
     record Details(
         Optional<?> lock,
         List<?> jobs,
@@ -91,16 +91,16 @@ final class AdminWiring {
     AdminRouteTable routes = AdminRoutes.of(
         context,
         supervisor::forceTermination,
-        workflows,
+        libraries,
         child -> new Details(
             locks.explain(child),
             jobs.of(child),
             entities.withId(child),
             Optional.of(true).filter(yes -> operables.isOperable(child)),
-            workflows.terminationWarning(child)));
+            libraries.terminationWarning(child)));
     jobs.addTo(routes);
     operables.addTo(routes);
-    new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
+    new DeliveryRoutes(operator, libraries, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor, formats, new ClusterHistory()).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     new UnitRoutes(new ClusterUnits(operator)).addTo(routes);

@@ -84,11 +84,6 @@ final class Messages {
         + signal + "' within supervised.state.max-size. Send an id instead of a document");
   }
 
-  static UnsupportedOperationException notImplemented(Class<?> steps) {
-    return new UnsupportedOperationException("SUPV08748: " + steps.getName()
-        + " implements Steps without onEnd, so the clean-up would never run. Override that method");
-  }
-
   static CancellationException cancelled() {
     return new CancellationException("SUPV08709: The run was cancelled");
   }
@@ -236,6 +231,38 @@ final class Messages {
 
   private static String nameOf(Field field) {
     return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+  }
+
+  // ---- for operators
+
+  static final String RUN_TERMINATION =
+      "SUPV04224: A workflow run that is terminated before its end runs no compensation, and its finished steps remain in effect."
+          + " To undo the steps of a run, cancel it instead";
+
+  static final String INBOX_TERMINATION =
+      "SUPV04225: A terminated workflow inbox can lose the signals and commands that its run has not received."
+          + " If the problem messages-dropped appears, send them again";
+
+  static String runsStuck(int count, String run) {
+    return "SUPV04220: The number of stuck workflow runs is " + count + ", including '" + run
+        + "'. Its page or 'inspect' shows the cause. Correct that, then resume or cancel the run";
+  }
+
+  static String reminderOfRun(String run, String id) {
+    return "SUPV04221: The workflow run '" + run + "' needs its delivery '" + id
+        + "', so nothing of this child was discarded. Resume or cancel the run, on its page or with 'act'";
+  }
+
+  static String mailOfRun(String id, String inbox, String run) {
+    return "SUPV04222: Delivery '" + id + "' of child '" + inbox
+        + "' is an accepted signal or command for the workflow run '" + run
+        + "', so nothing of this child was discarded. Correct the cause of any failure, and retry it";
+  }
+
+  static String progressOfRun(String field, String child) {
+    return "SUPV04223: The field '" + field + "' of child '" + child
+        + "' controls the progress of a workflow run, so the state was not replaced."
+        + " Edit only the run's values, and resume or cancel it on its page or with 'act'";
   }
 
   // ---- the log

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A cancellation throws that error in place of the next operation. Undo steps with {@link #onFailure}, and release
  * resources with {@link #onEnd}. The operations in a {@code finally} block or in the {@code close()} of a resource also
  * still run, once, if the node can recognize them in the class file.
+ *
+ * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
 public interface Steps {
 
@@ -144,11 +146,8 @@ public interface Steps {
    * @param key as for {@link WorkflowRun#signal}
    * @return the callback, which has no effect once the run has ended
    * @throws IllegalArgumentException if the key is invalid
-   * @throws UnsupportedOperationException if an application's own implementation does not override this method
    */
-  default Callback callback(Signal<Boolean> signal, String key) {
-    throw new UnsupportedOperationException("callback");
-  }
+  Callback callback(Signal<Boolean> signal, String key);
 
   /**
    * Registers code that runs if a {@link WorkflowFailure} leaves {@code run}, or the run is cancelled. Compensations
@@ -172,11 +171,8 @@ public interface Steps {
    * A run that a bug has made stuck runs its clean-ups only after it is resumed or cancelled.
    *
    * @param cleanUp has its effects in steps, as {@code run} does, and registers no further code
-   * @throws UnsupportedOperationException if an application's own implementation does not override this method
    */
-  default void onEnd(Runnable cleanUp) {
-    throw Messages.notImplemented(getClass());
-  }
+  void onEnd(Runnable cleanUp);
 
   /**
    * Guards code that a release has inserted. The answer for one name never changes within a run.

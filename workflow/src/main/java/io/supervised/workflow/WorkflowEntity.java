@@ -15,8 +15,10 @@ import io.supervised.Receive;
 import io.supervised.Supervisor;
 import io.supervised.Undeliverable;
 import io.supervised.UnitOfWork;
+import io.supervised.spi.ConstantWhileNull;
 import io.supervised.spi.DefinesRoles;
 import io.supervised.spi.Operable;
+import io.supervised.spi.OperatedUnder;
 import io.supervised.workflow.Protocol.ContinueRun;
 import io.supervised.workflow.Protocol.ContinueRunInUnit;
 import io.supervised.workflow.Protocol.ReplayCheckedException;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> its result
  */
 @DeliveryPolicy(maxAttempts = 1, maxBackoff = "30s") // the journal counts the attempts
+@OperatedUnder(OperatorLimits.OfRun.class)
 public abstract class WorkflowEntity<I extends @Nullable Object, R extends @Nullable Object>
     implements RunRecipient, Operable {
 
@@ -178,6 +181,7 @@ public abstract class WorkflowEntity<I extends @Nullable Object, R extends @Null
 
   /** {@return the outcome; null until the run has ended} */
   @ReadOnly
+  @ConstantWhileNull("journal.ending")
   public @Nullable RunOutcome runOutcome() {
     return journal == null || journal.ending == null
         ? null

@@ -5,6 +5,7 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
+import io.supervised.spi.OperatedUnder;
 import io.supervised.spi.Relay;
 import io.supervised.workflow.Protocol.RunCommand;
 import io.supervised.workflow.Protocol.RunMail;
@@ -21,6 +22,7 @@ import java.util.UUID;
  * expires once the run has them all. A test without bean discovery lists this class and {@link Workflows}.
  */
 @Relay
+@OperatedUnder(OperatorLimits.OfInbox.class)
 @SupervisedEntity(name = "supervised-workflow-inbox", passivateAfter = "10s", expireAfter = "1m")
 @DeliveryPolicy(maxAttempts = 20, maxBackoff = "5s", outboxCapacity = 2 * Steps.MAX_OPERATIONS)
 public class WorkflowInbox {

@@ -4,12 +4,9 @@ import static io.supervised.workflow.WorkflowStatus.CANCELLED;
 import static io.supervised.workflow.WorkflowStatus.COMPLETED;
 import static io.supervised.workflow.WorkflowStatus.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.junit.SupervisedCluster;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -174,14 +171,5 @@ class CleanUpsTest extends ScriptedRuns {
     deploy(next);
     run.resume();
     assertEnded(COMPLETED, "render");
-  }
-
-  @Test
-  void a_test_double_without_the_method_does_not_drop_a_clean_up() {
-    Steps fake = (Steps) Proxy.newProxyInstance(
-        getClass().getClassLoader(),
-        new Class<?>[] {Steps.class},
-        InvocationHandler::invokeDefault);
-    assertThatThrownBy(() -> fake.onEnd(() -> {})).hasMessageStartingWith("SUPV08748");
   }
 }

@@ -9,7 +9,7 @@ import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.admin.operator.WorkflowGuard;
+import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.node.event.NodeHealth;
@@ -54,7 +54,7 @@ public final class AdminRoutes {
   public static AdminRouteTable of(
       AdminContext node,
       Predicate<String> termination,
-      WorkflowGuard workflows,
+      LibraryRules libraries,
       Function<String, ?> details) {
     AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, page("page.html", "text/html"));
@@ -91,7 +91,7 @@ public final class AdminRoutes {
       routes.report(child, request -> reports.child(request, details));
       routes.post(child + "/restart", request -> restart(supervisor, request), "name");
       routes.post(
-          child + "/terminate", request -> terminate(termination, workflows, request), "name");
+          child + "/terminate", request -> terminate(termination, libraries, request), "name");
       routes.post(child + "/move", request -> move(supervisor, request), "name", "node");
     }
     routes.post("/api/drain", request -> drain(supervisor, request), "wait");
@@ -123,11 +123,11 @@ public final class AdminRoutes {
   }
 
   private static Response terminate(
-      Predicate<String> termination, WorkflowGuard workflows, Request request) {
+      Predicate<String> termination, LibraryRules libraries, Request request) {
     String child = request.required("name");
     record Result(boolean done, Optional<String> warning) {}
     return termination.test(child)
-        ? Response.of(new Result(true, workflows.terminationWarning(child)))
+        ? Response.of(new Result(true, libraries.terminationWarning(child)))
         : Response.error(404, AdminLog.LOG.unknownChild(child));
   }
 

@@ -5,8 +5,8 @@ import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.ClusterOperator;
+import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.admin.operator.ParkedSweep;
-import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.operator.DeliveryList;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  *
  * @param segments the value of {@code supervised.segments}
  */
-public record DeliveryRoutes(ClusterOperator cluster, int segments) {
+public record DeliveryRoutes(ClusterOperator cluster, LibraryRules libraries, int segments) {
 
   public void addTo(AdminRouteTable routes) {
     routes.report("/api/parked", this::parked);
@@ -78,7 +78,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
     DeliveryList list =
         cluster.askHolder(child, (node, segment) -> node.deliveries(segment, child, limit));
     record Report(int total, int parked, List<Delivery> deliveries) {}
-    List<Delivery> rows = list.first().stream().map(DeliveryRoutes::row).toList();
+    List<Delivery> rows = list.first().stream().map(this::row).toList();
     return new Report(list.total(), list.parked(), rows);
   }
 
@@ -94,7 +94,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
       Optional<Boolean> drivesRun,
       String lastFailure) {}
 
-  private static Delivery row(PendingDelivery delivery) {
+  private Delivery row(PendingDelivery delivery) {
     return new Delivery(
         delivery.id(),
         status(delivery),
@@ -103,7 +103,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
         delivery.parked() ? "" : delivery.due(),
         delivery.periodMillis() == 0 ? "" : Duration.ofMillis(delivery.periodMillis()),
         delivery.failures(),
-        Optional.of(true).filter(yes -> WorkflowGuard.drivesRun(delivery)),
+        Optional.of(true).filter(yes -> libraries.isNeeded(delivery)),
         delivery.lastFailure());
   }
 

@@ -86,7 +86,7 @@ public interface NodeOperator {
   /** The number of parked deliveries of the first {@code limit} children of this node, by name, that have any. */
   Map<String, Integer> parked(int limit);
 
-  /** The first {@code limit} stuck workflow runs of this node, by name. */
+  /** The first {@code limit} stuck runs of this node, by name. */
   List<String> stuckRuns(int limit);
 
   Optional<DeliveryList> deliveries(int segment, String child, int limit);

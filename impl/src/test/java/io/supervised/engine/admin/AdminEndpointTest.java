@@ -2,7 +2,7 @@ package io.supervised.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.admin.operator.WorkflowGuard;
+import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.testing.TestPorts;
@@ -37,7 +37,7 @@ public class AdminEndpointTest {
                   () -> new FormatReport(1, Map.of()),
                   Optional::empty),
               child -> false,
-              new WorkflowGuard(List.of()),
+              new LibraryRules(List.of()),
               child -> Map.of()),
           EndpointOpener.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);

@@ -2,7 +2,6 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.admin.http.Warning;
-import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.PendingMessage;
@@ -182,7 +181,7 @@ final class RestoreRun {
     Deque<CompletableFuture<Reply>> pending = new ArrayDeque<>();
     for (int home = 0; home < node.segments(); home++) {
       node.registry().listings().currentIn(home, List.of()).forEach((name, entry) -> {
-        boolean inbox = WorkflowGuard.isInbox(name);
+        boolean inbox = LiveNames.isInbox(name);
         if (!BackupContext.isName(name)
             || LiveNames.fitsAnyState(name)
             || !isNewer(name, entry)

@@ -9,7 +9,7 @@ import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.BulkTermination;
-import io.supervised.engine.admin.operator.WorkflowGuard;
+import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
@@ -32,7 +32,7 @@ public final class EntityRoutes {
   private final Directory directory;
   private final Supervisor supervisor;
   private final Predicate<String> termination;
-  private final WorkflowGuard workflows;
+  private final LibraryRules libraries;
 
   /** By the name that precedes the id in a full child name: {@code order}, or {@code eu:order} in a named supervisor. */
   private final Map<String, ScopedType> types = new TreeMap<>();
@@ -55,7 +55,7 @@ public final class EntityRoutes {
     this.directory = directory;
     this.supervisor = supervisor;
     this.termination = termination;
-    this.workflows = new WorkflowGuard(beans);
+    this.libraries = new LibraryRules(beans);
     SupervisorScope unnamed = SupervisorScope.unnamed(supervisors);
     Stream.concat(Stream.of(unnamed), supervisors.stream().map(unnamed::named))
         .forEach(scope -> beans.stream()
@@ -124,7 +124,7 @@ public final class EntityRoutes {
             BulkTermination.of(names, termination),
             next.isPresent(),
             next,
-            workflows.terminationWarning(new EntityType(name).prefix()))));
+            libraries.terminationWarning(new EntityType(name).prefix()))));
   }
 
   /** The supervisor of a removed type may have been removed too, so its name is not checked. */

@@ -91,48 +91,6 @@ public interface AdminLog extends BasicLogger {
   IllegalArgumentException noSelection();
 
   @Message(
-      id = 4220,
-      value =
-          "The number of stuck workflow runs is %d, including '%s'. Its page or 'inspect' shows the cause."
-              + " Correct that, then resume or cancel the run")
-  String runsStuck(int count, String run);
-
-  @Message(
-      id = 4221,
-      value =
-          "The workflow run '%s' needs its delivery '%s', so nothing of this child was discarded."
-              + " Resume or cancel the run, on its page or with 'act'")
-  NotExecutedException reminderOfRun(String run, String id);
-
-  @Message(
-      id = 4222,
-      value =
-          "Delivery '%s' of child '%s' is an accepted signal or command for the workflow run '%s', so nothing of this child was discarded."
-              + " Correct the cause of any failure, and retry it")
-  NotExecutedException mailOfRun(String id, String inbox, String run);
-
-  @Message(
-      id = 4223,
-      value =
-          "The field '%s' of child '%s' controls the progress of a workflow run, so the state was not replaced."
-              + " Edit only the run's values, and resume or cancel it on its page or with 'act'")
-  NotExecutedException progressOfRun(String field, String child);
-
-  @Message(
-      id = 4224,
-      value =
-          "A workflow run that is terminated before its end runs no compensation, and its finished steps remain in effect."
-              + " To undo the steps of a run, cancel it instead")
-  String runTermination();
-
-  @Message(
-      id = 4225,
-      value =
-          "A terminated workflow inbox can lose the signals and commands that its run has not received."
-              + " If the problem messages-dropped appears, send them again")
-  String inboxTermination();
-
-  @Message(
       id = 4226,
       value =
           "Child '%s' belongs to a library that needs its delivery '%s', so nothing of this child"

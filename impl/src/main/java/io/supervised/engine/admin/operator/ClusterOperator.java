@@ -67,7 +67,7 @@ public record ClusterOperator(
     return survey(NodeOperator::activity);
   }
 
-  /** The first stuck workflow runs, by name. */
+  /** The first stuck runs, by name. */
   public List<String> stuckRuns(int limit) {
     return survey(node -> node.stuckRuns(limit)).values().stream()
         .flatMap(List::stream)

@@ -22,7 +22,8 @@ import java.util.function.Function;
  * Lists, retries and discards the deliveries of one child on the node that holds it. Only a change activates the child. Methods
  * block, and return empty if the request should be repeated.
  */
-record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) {
+record DeliveryEditor(
+    TargetChild child, ChildHost host, Optional<Store> store, LibraryRules libraries) {
 
   List<PendingDelivery> list() {
     return host.find(child.name())
@@ -77,7 +78,7 @@ record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) 
 
   /** The child of a library, such as a job, relies on its own deliveries. Those of the application can be discarded. */
   private void checkDiscard(List<PendingDelivery> chosen) {
-    WorkflowGuard.checkDiscard(child.name(), chosen.stream());
+    chosen.forEach(delivery -> libraries.checkDiscard(child.name(), delivery));
     if (ProductClasses.contains(child.bean().type().getName())) {
       for (PendingDelivery delivery : chosen) {
         if (ProductClasses.contains(delivery.messageType())) {

@@ -57,6 +57,7 @@ public final class LocalOperator implements NodeOperator {
   private final Codec stateCodec;
   private final List<SupervisedBean> beans;
   private final Supplier<List<Problem>> problems;
+  private final LibraryRules libraries;
   private final StuckRuns stuckRuns;
   private final Supplier<UnitRoles> roles;
   private final Optional<Store> store;
@@ -81,6 +82,7 @@ public final class LocalOperator implements NodeOperator {
     this.stateCodec = stateCodec;
     this.beans = beans;
     this.problems = problems;
+    this.libraries = new LibraryRules(beans);
     this.stuckRuns = stuckRuns;
     this.roles = roles;
     this.store = store;
@@ -201,14 +203,14 @@ public final class LocalOperator implements NodeOperator {
   @Override
   public Optional<JsonState> readState(int segment, String child) {
     return find(segment, child)
-        .flatMap(target -> new StateEditor(target, host, store, stateCodec).read());
+        .flatMap(target -> new StateEditor(target, host, store, stateCodec, libraries).read());
   }
 
   @Override
   public Optional<StateChanges> editState(
       int segment, String child, JsonState document, boolean dryRun) {
     return find(segment, child)
-        .map(target -> new StateEditor(target, host, store, stateCodec))
+        .map(target -> new StateEditor(target, host, store, stateCodec, libraries))
         .flatMap(editor -> dryRun ? editor.preview(document) : editor.replace(document));
   }
 
@@ -299,7 +301,7 @@ public final class LocalOperator implements NodeOperator {
   }
 
   private Optional<DeliveryEditor> deliveriesOf(int segment, String child) {
-    return find(segment, child).map(target -> new DeliveryEditor(target, host, store));
+    return find(segment, child).map(target -> new DeliveryEditor(target, host, store, libraries));
   }
 
   private UnitEditor unitEditor(TargetChild target, UnitId unit) {

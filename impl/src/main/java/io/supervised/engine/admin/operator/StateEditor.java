@@ -35,7 +35,8 @@ import java.util.function.Supplier;
  * Reads or replaces the state of one child on the node that holds it: in the child's turn if it is active, and otherwise in the registry,
  * without creating an instance. Methods block, and return empty if the request should be repeated.
  */
-record StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Codec codec) {
+record StateEditor(
+    TargetChild child, ChildHost host, Optional<Store> store, Codec codec, LibraryRules libraries) {
 
   private static final int REVISION_BYTES = 12;
 
@@ -151,10 +152,10 @@ record StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Cod
     Snapshot next = StateJson.parse(document.json(), current, rules(), codec);
     List<StateChanges.Change> first = new ArrayList<>();
     AtomicInteger total = new AtomicInteger();
-    DeliveryEditor deliveries = new DeliveryEditor(child, host, store);
+    DeliveryEditor deliveries = new DeliveryEditor(child, host, store, libraries);
     StateJson.compare(current, next, rules(), codec, (field, from, to) -> {
       if (!repairsUnreadable(field, from)) {
-        WorkflowGuard.checkEdit(deliveries, field);
+        libraries.checkEdit(deliveries, field);
       }
       if (total.incrementAndGet() <= StateChanges.MAX_LISTED) {
         first.add(new StateChanges.Change(field, from, to));

@@ -8,17 +8,16 @@ import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.spi.OperatorRules.OfRuns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the stuck workflow runs among this node's children with parked deliveries. Of a passivated run, the node knows
+ * Finds the stuck {@linkplain OfRuns runs} among this node's children with parked deliveries. Of a passivated run, the node knows
  * only their number, which includes the messages and events of its steps. Such a run counts as stuck until its record
  * shows otherwise, so that an outage of the store hides none. Thread-safe.
  */
@@ -31,19 +30,19 @@ public final class StuckRuns {
   private record Reading(int parked, boolean stuck) {}
 
   private final ChildHost host;
-  private final WorkflowGuard workflows;
+  private final LibraryRules libraries;
   private final Map<String, Reading> readings = new ConcurrentHashMap<>();
-  private @Nullable Instant since;
+  private final Map<OfRuns, Instant> since = new ConcurrentHashMap<>();
 
   public StuckRuns(ChildHost host, List<SupervisedBean> beans) {
     this.host = host;
-    this.workflows = new WorkflowGuard(beans);
+    this.libraries = new LibraryRules(beans);
   }
 
   /** Registers the problem, and the task that reads passivated runs through the operator. To be called before the join. */
   public void install(NodeLifecycle lifecycle, NodeOperator operator, RegistryLookup lookup) {
-    if (workflows.hasWorkflows()) {
-      lifecycle.reportsOne(this::problem);
+    libraries.ofRuns().forEach(rules -> lifecycle.reportsOne(() -> problem(rules)));
+    if (!libraries.ofRuns().isEmpty()) {
       lifecycle.everyBlocking(READ_INTERVAL, () -> readPassivated(operator, lookup));
     }
   }
@@ -53,26 +52,30 @@ public final class StuckRuns {
     return parkedByRun().keySet().stream().filter(this::isStuck).toList();
   }
 
-  private synchronized Optional<Problem> problem() {
-    List<String> stuck = names();
+  private synchronized Optional<Problem> problem(OfRuns rules) {
+    List<String> stuck = names().stream()
+        .filter(run -> libraries.ofRun(run).equals(Optional.of(rules)))
+        .toList();
     if (stuck.isEmpty()) {
-      since = null;
+      since.remove(rules);
       return Optional.empty();
     }
-    since = Objects.requireNonNullElseGet(since, Instant::now);
-    String message = AdminLog.LOG.runsStuck(stuck.size(), stuck.get(0));
-    return Optional.of(new Problem("workflow-stuck", message, stuck.size(), since));
+    return Optional.of(new Problem(
+        rules.problemKind(),
+        rules.problemMessage(stuck.size(), stuck.getFirst()),
+        stuck.size(),
+        since.computeIfAbsent(rules, first -> Instant.now())));
   }
 
   private Map<String, Integer> parkedByRun() {
     Map<String, Integer> parked = host.deliveries().parkedByChild();
-    parked.keySet().removeIf(child -> !workflows.isRun(child));
+    parked.keySet().removeIf(child -> libraries.ofRun(child).isEmpty());
     return parked;
   }
 
   private boolean isStuck(String run) {
     return host.find(run)
-        .map(live -> WorkflowGuard.isStuck(new DeliveryOperations(live).list()))
+        .map(live -> libraries.isStuck(new DeliveryOperations(live).list()))
         .or(() -> Optional.ofNullable(readings.get(run)).map(Reading::stuck))
         .orElse(true);
   }
@@ -95,7 +98,7 @@ public final class StuckRuns {
           .deliveries(lookup.segmentOf(run), run, parked)
           .filter(list -> list.parked() == parked)
           .ifPresent(
-              list -> readings.put(run, new Reading(parked, WorkflowGuard.isStuck(list.first()))));
+              list -> readings.put(run, new Reading(parked, libraries.isStuck(list.first()))));
     } catch (RuntimeException unavailable) {
       AdminLog.LOG.debugf(unavailable, "deliveries of '%s' not read", run);
     }

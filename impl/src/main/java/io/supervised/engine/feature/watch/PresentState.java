@@ -7,6 +7,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
+import io.supervised.spi.ConstantWhileNull;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -17,20 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a child at its holder, which tells whether the version of a watcher still describes it.
  *
- * <p>The outcome of a workflow run is empty until the run ends. Its watchers therefore get one version for all earlier
- * states, so that no step wakes them. A holder that does not know that version finds it outdated, and returns a digest
- * with the next read. Not thread-safe.
+ * <p>The watchers of a method that is {@link ConstantWhileNull} get one version for all states in which that value is
+ * null. The version names the value, because a passivated child has no method to ask. A holder that does not know such a
+ * version finds it outdated, and returns its own with the next read. Not thread-safe.
  */
 final class PresentState implements Predicate<StateVersion> {
 
-  // These names are wire and stored formats of the workflow library.
-  private static final String RUN_CLASS = "io.supervised.workflow.WorkflowEntity";
-  private static final String OUTCOME_METHOD = "runOutcome";
-  private static final String JOURNAL = "journal";
-  private static final String ENDING = "ending";
-
-  /** Takes the place of a digest. */
-  private static final String UNFINISHED = "unfinished";
+  /** Precedes the path of the value, in place of a digest. */
+  private static final String WHILE_NULL = "null:";
 
   private final String incarnation;
   private final Snapshot record;
@@ -51,15 +46,17 @@ final class PresentState implements Predicate<StateVersion> {
 
   /** The version that a watcher of this method gets. */
   StateVersion versionFor(Method read) {
-    boolean readsOutcome = read.getName().equals(OUTCOME_METHOD)
-        && read.getDeclaringClass().getName().equals(RUN_CLASS);
-    return new StateVersion(incarnation, readsOutcome && isUnfinishedRun() ? UNFINISHED : digest());
+    ConstantWhileNull constant = read.getAnnotation(ConstantWhileNull.class);
+    return constant != null && isNull(constant.value())
+        ? new StateVersion(incarnation, WHILE_NULL + constant.value())
+        : new StateVersion(incarnation, digest());
   }
 
   @Override
   public boolean test(StateVersion known) {
-    boolean unfinished = known.digest().equals(UNFINISHED) && isUnfinishedRun();
-    return known.matches(new StateVersion(incarnation, unfinished ? UNFINISHED : digest()));
+    String seen = known.digest();
+    boolean stillNull = seen.startsWith(WHILE_NULL) && isNull(seen.substring(WHILE_NULL.length()));
+    return known.matches(new StateVersion(incarnation, stillNull ? seen : digest()));
   }
 
   private String digest() {
@@ -69,12 +66,19 @@ final class PresentState implements Predicate<StateVersion> {
     return digest;
   }
 
-  private boolean isUnfinishedRun() {
+  private boolean isNull(String path) {
+    if (!StateDocument.isDocument(record.bytes())) {
+      return false;
+    }
     try {
-      return StateDocument.isDocument(record.bytes())
-          && StateDocument.read(record.bytes()).root().field(JOURNAL) instanceof TreeNode journal
-          && journal.shape().indexOf(ENDING) >= 0
-          && journal.field(ENDING) == null;
+      Object value = StateDocument.read(record.bytes()).root();
+      for (String field : path.split("\\.", -1)) {
+        if (!(value instanceof TreeNode owner) || owner.shape().indexOf(field) < 0) {
+          return false;
+        }
+        value = owner.field(field);
+      }
+      return value == null;
     } catch (IOException unreadable) {
       return false; // the watcher reads again, and its call reports the damage
     }
