@@ -25,8 +25,9 @@ import io.supervised.engine.testing.WaitRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -158,21 +159,52 @@ class ArchitectureTest {
       .dependOnClassesThat()
       .haveNameMatching("java\\.sql\\.(Connection|.*Statement|ResultSet)");
 
-  /** A library declares what the kernel must know through the SPI. The names are strings, which only the sources show. */
+  /** The plain word, which is no part of the name of a class or a package. */
+  private static final String WORD = "(?<![.\\w-])workflows?(?![\\w-]|\\.\\w)";
+
+  /** The only names of libraries in the engine, by file. Users see each, and none is that of a class, field or method. */
+  private static final Map<String, String> SHOWN_NAMES = Map.of(
+      // a command and its help
+      "admin/cli/RootCommand.java",
+      "WorkCommands\\.Workflows\\b",
+      "admin/cli/WorkCommands.java",
+      WORD + "|\\bWorkflows(?=\\(| extends)",
+      // the texts that say who needs the outbox table
+      "admin/cli/ScriptCommands.java",
+      WORD,
+      "feature/outbox/OutboxLog.java",
+      WORD,
+      // the kind of a problem, among those that the status ranks
+      "admin/ProblemRanking.java",
+      "\"workflow-stuck\"",
+      // the names of children in a backup, which is read where their beans are absent
+      "admin/backup/LiveNames.java",
+      "\"(fencedLock-|fencedSemaphore-|supervisedRateLimit-|supervised-workflow-inbox/)\"");
+
+  /** A library declares what the engine must know through the SPI. The names are strings, which only the sources show. */
   @ArchTest
-  static void the_kernel_names_no_library(JavaClasses unused) throws IOException {
-    Pattern library = Pattern.compile(
-        "(?i)workflow|fenced_?lock|rate_?limit(s|child|sweep)?\\b|supervised[-.](lock|job)");
+  static void the_engine_names_no_library(JavaClasses unused) throws IOException {
+    Pattern library = Pattern.compile("(?i)workflow|fenced_?(lock|semaphore)|(lock|semaphore)child"
+        + "|rate_?limit(s|child)?\\b|supervised[-.](lock|job)");
     Path engine = Path.of("src/main/java", ENGINE.replace('.', '/'));
-    for (String area : "base core codec registry cluster child call segment node".split(" ", -1)) {
-      try (Stream<Path> files = Files.walk(engine.resolve(area))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          assertThat(library.matcher(Files.readString(file)).results().map(MatchResult::group))
-              .as("the names of libraries in %s", file)
-              .isEmpty();
-        }
+    Map<Path, String> sources = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(engine)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        sources.put(engine.relativize(file), Files.readString(file));
       }
     }
+    SHOWN_NAMES.forEach((file, shown) -> {
+      String source = sources.get(Path.of(file));
+      assertThat(source).as("the exception for %s", file).containsPattern(shown);
+      sources.put(Path.of(file), source.replaceAll(shown, ""));
+    });
+    assertThat(sources.entrySet().stream()
+            .flatMap(source -> library
+                .matcher(source.getValue())
+                .results()
+                .map(name -> name.group() + " in " + source.getKey())))
+        .as("the names of libraries")
+        .isEmpty();
   }
 
   @ArchTest

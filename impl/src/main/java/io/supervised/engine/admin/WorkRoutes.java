@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The routes that list the work of libraries, such as queues with their jobs, and workflows with their runs. */
+/** The routes that list the work of libraries, such as queues with their jobs. */
 public record WorkRoutes(List<WorkCatalog> catalogs) {
 
   private record Page(List<Item> items, boolean more, Optional<String> next) {}

@@ -32,7 +32,7 @@ public final class Tables {
           "PRIMARY KEY (state_id, term)",
           "UNIQUE (term, entity_id, state_id)"));
 
-  /** Only applications that submit jobs or start workflows in JTA transactions need it. */
+  /** Only applications that make requests to a library in JTA transactions need it. */
   public static final TableDefinition OUTBOX = new TableDefinition(
       "supervised_outbox",
       "SELECT subject, id, node_id, created, content FROM supervised_outbox"
