@@ -46,7 +46,7 @@ class ReleasedLocksTest {
     assertThat(backup.command("state", "fencedLock-stock"))
         .containsPattern("\"fence\": ?2\\b")
         .contains("node-0", "thread ");
-    assertThat(backup.command("locks", "--json"))
+    assertThat(backup.command("locks"))
         .as("the locks of a former cluster's nodes")
         .contains("\"held\":0");
     try (Hold next = locks.tryLock("stock", Duration.ZERO).orElseThrow()) {

@@ -220,6 +220,7 @@ class RollingUpgradeTest {
           .as("an unchanged application is one release")
           .containsPattern("\"release\":\"\\p{XDigit}{8}\",\"nodes\":2");
     }
+    assertThat(command(port + 1, "locks")).as("without their library").contains("SUPV01413");
     assertThat(command(port + 1, "nodes"))
         .containsPattern(
             "\"node\":\"old\"[^}]*\"commit\":\"" + PreviousRelease.COMMIT.substring(0, 8))
@@ -297,12 +298,22 @@ class RollingUpgradeTest {
     allAnswer(old, "lock stock-", "1");
     awaitPassivation(old);
 
-    BuildProcess present = reversible("new");
+    int port = TestPorts.draw();
+    BuildProcess present = kept(BuildProcess.ofThisBuild(
+        "new",
+        site,
+        BuildProcess.PREVIOUS_LEVEL,
+        "-Dsupervised.admin.port=" + port,
+        "-Dsupervised.admin.token=" + TOKEN));
     await()
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(answers(present, "owner fencedLock-stock-")).containsOnly("old", "new"));
     allAnswer(present, "lock stock-", "held");
+    String onOld = "stock-" + answers(present, "owner fencedLock-stock-").indexOf("old");
+    assertThat(command(port, "locks")).contains("\"held\":20,", onOld);
+    assertThat(command(port, "unlock", onOld)).contains("\"released\"", "\"node\":\"old\"");
+    assertThat(command(port, "locks", onOld)).contains("\"held\":0");
     allAnswer(old, "unlock stock-", "free");
     allAnswer(present, "lock stock-", "2");
     allAnswer(old, "lock stock-", "held");
