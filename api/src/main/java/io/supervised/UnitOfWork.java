@@ -4,6 +4,7 @@ import static java.lang.annotation.ElementType.METHOD;
 import static java.lang.annotation.ElementType.TYPE;
 import static java.lang.annotation.RetentionPolicy.RUNTIME;
 
+import jakarta.enterprise.util.Nonbinding;
 import jakarta.interceptor.InterceptorBinding;
 import java.lang.annotation.Documented;
 import java.lang.annotation.Inherited;
@@ -32,13 +33,16 @@ import java.lang.annotation.Target;
  * an entity, the whole unit is rolled back, even if the calling method catches the exception.
  *
  * <p>A unit that conflicts with another one, or loses a node, is rolled back and repeated until its {@link Deadline}. <strong>The method can therefore run several times</strong>, and
- * should have no effect outside entities. Each attempt sees the original arguments. If an ordinary bean consumes one that
- * cannot be reset, such as an iterator, a {@link NotExecutedException} takes the place of the repetition.
+ * should have no effect outside entities. An entity gets new copies of its arguments for each attempt. The node never changes the
+ * arguments of an ordinary bean, and repeats its unit only while they are values that serialize to the same bytes. With any other
+ * argument, such as a lambda, or in a JTA transaction of its caller, the unit runs once, as with {@link #repeat() repeat = false}. A unit
+ * that is rolled back and cannot be repeated throws a {@link UnitAbortedException}.
  *
  * <p>If an interceptor such as {@code @Retry} or {@code @Fallback} continues after a failed run of the method, nothing
  * of that run commits. If the run cannot be rolled back alone, the unit fails with an {@link IllegalStateException}.
  *
- * <p>Call entities only on the method's own thread. The call of another thread can commit apart from the unit.
+ * <p>Call entities only on the method's own thread, because the call of another thread is no part of the unit. The deployment
+ * fails if it finds such a call.
  *
  * <p>{@link Entities#read} and {@link Entities#ifExists} see the changes of the unit, which is repeated unless their answers still hold at its
  * end. Queries take no lock and see only committed states, so check their results by calls. The node warns of a
@@ -49,7 +53,7 @@ import java.lang.annotation.Target;
  * rows that the annotated method of an entity writes commit with the unit. No other transaction takes part.
  *
  * <p>As with any interceptor binding, a call that a bean makes to its own method begins no unit. The deployment
- * warns of such calls and of units that call entities on other threads, or fails with {@code supervised.strict=true}.
+ * warns of such calls, or fails with {@code supervised.strict=true}.
  * These checks are incomplete, and {@link AcceptUnsafe} accepts a single finding.
  *
  * <p>On a type, the annotation applies to all methods.
@@ -63,4 +67,18 @@ public @interface UnitOfWork {
 
   /** The maximum number of entities that one unit can call. A unit that calls more is rolled back. */
   int MAX_ENTITIES = 1_000;
+
+  /**
+   * Whether the node may repeat the method. With {@code false}, the unit runs once for each call, and waits for its
+   * locks until its {@link Deadline}. Its lookups lock their entities too. It throws a {@link UnitAbortedException} if it
+   * deadlocks with other units, loses a participant or runs out of time. Units that call their entities in the same
+   * order never deadlock.
+   *
+   * <p>If another unit calls the method, that whole unit is not repeated. An interceptor such as {@code @Retry} still
+   * repeats the method, and so does the retry of a reminder, a message or a keyed call.
+   *
+   * @return false for a method that changes its arguments, or whose arguments other threads change
+   */
+  @Nonbinding
+  boolean repeat() default true;
 }

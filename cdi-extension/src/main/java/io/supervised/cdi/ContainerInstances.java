@@ -6,9 +6,6 @@ import io.supervised.Stateful;
 import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
-import io.supervised.cdi.hazard.ApplicationCode;
-import io.supervised.cdi.hazard.CallEffect;
-import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
@@ -19,7 +16,6 @@ import io.supervised.engine.ChildBoundSupervisor;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.codec.reflect.ClassLayout;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
@@ -123,13 +119,6 @@ final class ContainerInstances<T> implements InstanceFactory {
       @SuppressWarnings("ReferenceEquality")
       public boolean is(Object candidate) {
         return candidate == made || candidate == real;
-      }
-
-      @Override
-      public boolean mayChangeByCalling(Class<?> called, Method method, boolean readOnly) {
-        CodeDecisions code =
-            container.createInstance().select(ApplicationCode.class).get();
-        return code.effectOf(new OutsideEffects.Callee(called, method)) != CallEffect.NONE;
       }
 
       @Override

@@ -17,7 +17,6 @@ import io.supervised.cdi.definition.Schedules;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.ejb.EjbConversion;
 import io.supervised.cdi.hazard.CodeInspection;
-import io.supervised.cdi.hazard.ForkingUnits;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.repetition.RunningCall;
@@ -311,7 +310,7 @@ final class Deployment {
   private void inspect(List<SupervisedBean> configured, BeanManager container) {
     CodeInspection.Findings found =
         code.inspect(beans.keySet(), units::has, adapter.interceptsSelfInvocation());
-    found.forkingUnits().forEach(ForkingUnits::add);
+    problems.addAll(found.refusals());
     hazards.addAll(found.hazards());
     types.forEach((type, declared) -> {
       Optional<BeanPolicy> policy = configured.stream()

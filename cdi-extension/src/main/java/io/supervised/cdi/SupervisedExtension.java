@@ -10,7 +10,6 @@ import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.definition.MissingBeans;
 import io.supervised.cdi.definition.RestScopes;
 import io.supervised.cdi.definition.SupervisedAnnotations;
-import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.repetition.ProxiedCalls;
 import io.supervised.cdi.repetition.RunInterceptors;
@@ -72,8 +71,7 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
             type -> event.addAnnotatedType(container.createAnnotatedType(type), type.getName()));
     event.addAnnotatedType(
         container.createAnnotatedType(KeyedUnits.class), KeyedUnits.class.getName());
-    event.addAnnotatedType(
-        container.createAnnotatedType(ApplicationCode.class), ApplicationCode.class.getName());
+
     event.addAnnotatedType(
         container.createAnnotatedType(ProxiedCalls.class), ProxiedCalls.class.getName());
   }

@@ -9,7 +9,7 @@
  *   <li>Users and roles: {@code context.IdentityLookup}, {@code context.ThreadIdentity}, {@code context.RoleRules}.
  *   <li>Strict nodes ({@code supervised.strict}): {@code problem.Hazards}, {@code hazard.CodeInspection}.
  *   <li>Retries in a unit, and unsafe code: {@code repetition.RunInterceptors}, {@code repetition.InterceptedCall},
- *       {@code repetition.OriginalArguments}, {@code hazard.EffectFinder}, {@code hazard.CodeInspection}.
+ *       {@code repetition.RunArguments}, {@code hazard.CodeInspection}.
  *   <li>Quarkus: {@code quarkus.QuarkusExtension}, {@code SupervisedRuntime}.
  *   <li>A metric: {@code telemetry.Metric}, {@code telemetry.NodeMetrics}.
  * </ul>

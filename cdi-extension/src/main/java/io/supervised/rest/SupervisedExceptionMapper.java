@@ -11,6 +11,7 @@ import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.SupervisedException;
+import io.supervised.UnitAbortedException;
 import io.supervised.WrongTypeException;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -80,7 +81,7 @@ public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedExce
    * Chooses the status. Subclasses may override it.
    *
    * @param exception the failure of a call or an operation
-   * @return 403 for a denied call, 404 for an unknown child, 409 for a conflict, 429 for overload or a full outbox, 504 for an unknown outcome, 500 for a
+   * @return 403 for a denied call, 404 for an unknown child, 409 for a conflict or an aborted unit, 429 for overload or a full outbox, 504 for an unknown outcome, 500 for a
    *     programming error, and 503 for any other call that did not run
    */
   protected Status statusOf(SupervisedException exception) {
@@ -90,7 +91,8 @@ public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedExce
       return Status.NOT_FOUND;
     } else if (exception instanceof ChildConflictException
         || exception instanceof DuplicateValueException
-        || exception instanceof IdempotencyConflictException) {
+        || exception instanceof IdempotencyConflictException
+        || exception instanceof UnitAbortedException) {
       return Status.CONFLICT;
     } else if (exception instanceof OverloadedException
         || exception instanceof OutboxFullException) {

@@ -2,6 +2,7 @@ package com.example.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
@@ -26,7 +27,7 @@ import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.api.Test;
 
-/** Right programs that the node cannot tell from wrong ones. They keep their results, but it may warn. */
+/** Right programs that the node cannot tell from wrong ones. They keep their results, but it may warn, or they must accept its finding. */
 @Deployment.MayWarn
 class AmbiguousCodeTest extends Programs {
 
@@ -60,12 +61,14 @@ class AmbiguousCodeTest extends Programs {
     private int instalments;
 
     @Retry(retryOn = IOException.class, jitter = 0)
+    @AcceptUnsafe("SUPV08616")
     public void confirm(String from, String to) throws IOException {
       payOnce(from, to);
       Outage.once(from);
     }
 
     @Retry(retryOn = IOException.class, jitter = 0)
+    @AcceptUnsafe("SUPV08616")
     public void payInstalments(String from, String to) throws IOException {
       while (instalments < 3) {
         accounts.get(from).withdraw(10);
@@ -76,6 +79,7 @@ class AmbiguousCodeTest extends Programs {
     }
 
     @Fallback(fallbackMethod = "withoutMail")
+    @AcceptUnsafe("SUPV08616")
     public String confirmByMail(String from, String to) throws IOException {
       payOnce(from, to);
       Outage.once(from);
@@ -87,6 +91,7 @@ class AmbiguousCodeTest extends Programs {
     }
 
     @Quiet
+    @AcceptUnsafe("SUPV08616")
     public boolean tryToConfirm(String from, String to) throws IOException {
       payOnce(from, to);
       Outage.once(from);
@@ -154,6 +159,7 @@ class AmbiguousCodeTest extends Programs {
     private boolean paid;
 
     @Retry(retryOn = IOException.class, jitter = 0)
+    @AcceptUnsafe("SUPV08616")
     public void renew(String id) throws IOException {
       if (!paid) {
         gateway.charge(id);

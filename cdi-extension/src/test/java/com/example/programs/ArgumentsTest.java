@@ -56,17 +56,17 @@ class ArgumentsTest extends Programs {
     @Inject
     Entities<Account> accounts;
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void book(Line line) {
       move(line, line.cents);
     }
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void bookWithFee(Line line) {
       move(line, line.cents + line.batch.fee);
     }
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void bookAndMark(Line line) {
       move(line, line.cents);
       line.booked = true;
@@ -98,7 +98,7 @@ class ArgumentsTest extends Programs {
   @Test
   void another_thread_marks_another_line_of_the_batch(Importer importer) throws Exception {
     Line other = batch.add(payer, payee);
-    inConflict(() -> importer.book(line), () -> other.booked = true);
+    waitingInConflict(() -> importer.book(line), () -> other.booked = true);
     assertThat(other.booked).isTrue();
     assertMoved(10);
   }
@@ -107,14 +107,14 @@ class ArgumentsTest extends Programs {
   void a_unit_marks_its_own_line_while_another_thread_marks_another(Importer importer)
       throws Exception {
     Line other = batch.add(payer, payee);
-    inConflict(() -> importer.bookAndMark(line), () -> other.booked = true);
+    waitingInConflict(() -> importer.bookAndMark(line), () -> other.booked = true);
     assertThat(batch.lines).allMatch(each -> each.booked);
     assertMoved(10);
   }
 
   @Test
   void another_thread_adds_a_remark_under_a_lock(Importer importer) throws Exception {
-    inConflict(() -> importer.book(line), () -> {
+    waitingInConflict(() -> importer.book(line), () -> {
       synchronized (batch) {
         batch.remarks.add("checked");
       }
@@ -125,14 +125,14 @@ class ArgumentsTest extends Programs {
 
   @Test
   void a_batch_grows_while_a_unit_reads_its_fee(Importer importer) throws Exception {
-    inConflict(() -> importer.bookWithFee(line), () -> batch.add(payer, payee));
+    waitingInConflict(() -> importer.bookWithFee(line), () -> batch.add(payer, payee));
     assertThat(batch.lines).hasSize(2);
     assertMoved(12);
   }
 
   @Test
   void another_thread_counts_the_progress_of_the_batch(Importer importer) throws Exception {
-    inConflict(() -> importer.book(line), batch.progress::incrementAndGet);
+    waitingInConflict(() -> importer.book(line), batch.progress::incrementAndGet);
     assertThat(batch.progress).hasValue(1);
     assertMoved(10);
   }
@@ -180,14 +180,14 @@ class ArgumentsTest extends Programs {
   @Test
   void a_batch_holds_a_reader_that_the_unit_ignores(Importer importer) throws Exception {
     batch.source = new StringReader("next");
-    inConflict(() -> importer.book(line));
+    waitingInConflict(() -> importer.book(line));
     assertThat((char) batch.source.read()).isEqualTo('n');
     assertMoved(10);
   }
 
   @Test
   void a_unit_changes_a_field_of_its_argument_once(Importer importer) throws Exception {
-    inConflict(() -> importer.bookWithDiscount(line));
+    waitingInConflict(() -> importer.bookWithDiscount(line));
     assertThat(line.cents).isEqualTo(9);
     assertMoved(9);
   }
@@ -195,7 +195,7 @@ class ArgumentsTest extends Programs {
   @Test
   void a_unit_marks_the_lines_that_it_books(Importer importer) throws Exception {
     batch.add(payer, payee);
-    inConflict(() -> importer.bookRest(batch));
+    waitingInConflict(() -> importer.bookRest(batch));
     assertThat(batch.lines).allMatch(each -> each.booked);
     assertMoved(20);
   }
@@ -263,6 +263,12 @@ class ArgumentsTest extends Programs {
   }
 
   @Test
+  void a_unit_that_only_reads_a_mutable_map_is_repeated(Till till) throws Exception {
+    inConflict(() -> till.pay(payer, payee, new Basket(new HashMap<>(Map.of("tea", 3L)))));
+    assertMoved(3);
+  }
+
+  @Test
   void several_units_read_one_mutable_map(Till till) throws Exception {
     Basket basket = new Basket(new HashMap<>(Map.of("tea", 3L, "cake", 4L)));
     awaitAll(startEach(6, number -> till.pay(payer, payee, basket)));
@@ -272,7 +278,7 @@ class ArgumentsTest extends Programs {
   @Test
   void a_unit_sorts_its_array(Till till) throws Exception {
     long[] offers = {30, 10, 20};
-    inConflict(() -> till.payCheapest(payer, payee, offers));
+    waitingInConflict(() -> till.payCheapest(payer, payee, offers));
     assertThat(offers).containsExactly(10, 20, 30);
     assertMoved(10);
   }
@@ -280,7 +286,7 @@ class ArgumentsTest extends Programs {
   @Test
   void a_unit_removes_an_item_from_the_map_of_a_record(Till till) throws Exception {
     Basket basket = new Basket(new HashMap<>(Map.of("tea", 3L, "cake", 4L)));
-    inConflict(() -> till.payItem(payer, payee, basket, "tea"));
+    waitingInConflict(() -> till.payItem(payer, payee, basket, "tea"));
     assertThat(basket.prices()).containsOnlyKeys("cake");
     assertMoved(3);
   }
@@ -288,7 +294,7 @@ class ArgumentsTest extends Programs {
   @Test
   void a_unit_drains_its_queue(Till till) throws Exception {
     Queue<Long> amounts = new ArrayDeque<>(List.of(1L, 2L, 3L));
-    inConflict(() -> till.drain(payer, payee, amounts));
+    waitingInConflict(() -> till.drain(payer, payee, amounts));
     assertThat(amounts).isEmpty();
     assertMoved(6);
   }
@@ -296,14 +302,14 @@ class ArgumentsTest extends Programs {
   @Test
   void a_unit_writes_its_receipt_once(Till till) throws Exception {
     StringBuilder receipt = new StringBuilder("tea: ");
-    inConflict(() -> till.payAndPrint(payer, payee, receipt));
+    waitingInConflict(() -> till.payAndPrint(payer, payee, receipt));
     assertThat(receipt).hasToString("tea: paid");
     assertMoved(10);
   }
 
   @Test
   void a_unit_spends_a_voucher_through_an_interface(Till till) throws Exception {
-    inConflict(() -> till.payLess(payer, payee, new Voucher()));
+    waitingInConflict(() -> till.payLess(payer, payee, new Voucher()));
     assertMoved(6);
   }
 }

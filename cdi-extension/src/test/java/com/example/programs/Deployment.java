@@ -70,8 +70,8 @@ final class Deployment
 
   /** Collects the warnings of unsafe code, one of which accompanies each such problem. */
   private static final class Reports extends Handler {
-    /** SUPV08617, SUPV08621 and SUPV08623 concern code that is often right, and are no such problems. */
-    private static final Pattern UNSAFE = Pattern.compile("SUPV(00108|0825|086(?!17|21|23))\\d*:");
+    /** SUPV08617 concerns code that is often right, and is no such problem. */
+    private static final Pattern UNSAFE = Pattern.compile("SUPV(00108|0825|086(?!17))\\d*:");
 
     final List<String> messages = new CopyOnWriteArrayList<>();
 

@@ -161,12 +161,12 @@ class InterceptorsTest extends Programs {
     @Rerouted
     @UnitOfWork
     public void payThroughProvider(String from, String to, Order order) throws IOException {
-      order.cents -= 10;
+      long cents = order.cents - 10;
       if (order.provider.equals("usual")) {
         throw new IOException("The provider is unavailable.");
       }
-      accounts.get(from).withdraw(order.cents);
-      accounts.get(to).deposit(order.cents);
+      accounts.get(from).withdraw(cents);
+      accounts.get(to).deposit(cents);
     }
 
     @TriedTwice

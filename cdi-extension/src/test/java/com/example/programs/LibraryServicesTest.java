@@ -86,7 +86,7 @@ class LibraryServicesTest extends Programs {
   void a_shared_cache_keeps_the_entry_of_another_thread(Shop shop) throws Exception {
     Cache<String, Long> prices = CacheBuilder.newBuilder().build();
 
-    inConflict(() -> shop.buyAndCache(payer, payee, prices), () -> prices.put("cake", 30L));
+    waitingInConflict(() -> shop.buyAndCache(payer, payee, prices), () -> prices.put("cake", 30L));
 
     assertMoved(10);
     assertThat(prices.asMap()).containsOnlyKeys("tea", "cake");
@@ -96,7 +96,7 @@ class LibraryServicesTest extends Programs {
   void a_unit_records_statistics(Shop shop) throws Exception {
     LongConsumer meter = Services.load(Services.Meter.class);
 
-    inConflict(() -> shop.pay(payer, payee, meter), () -> meter.accept(1));
+    waitingInConflict(() -> shop.pay(payer, payee, meter), () -> meter.accept(1));
 
     assertMoved(10);
   }
@@ -105,7 +105,7 @@ class LibraryServicesTest extends Programs {
   void a_unit_records_statistics_under_its_own_lock(Shop shop) throws Exception {
     LongConsumer meter = Services.load(Services.PlainMeter.class);
 
-    inConflict(() -> shop.payUnderLock(payer, payee, meter), () -> {
+    waitingInConflict(() -> shop.payUnderLock(payer, payee, meter), () -> {
       synchronized (meter) {
         meter.accept(1);
       }
@@ -115,7 +115,7 @@ class LibraryServicesTest extends Programs {
   }
 
   private void buyWith(Shop shop, ToLongFunction<String> prices) throws Exception {
-    inConflict(
+    waitingInConflict(
         () -> shop.buy(payer, payee, prices),
         () -> assertThat(prices.applyAsLong("cake")).isEqualTo(10));
 

@@ -203,19 +203,20 @@ class LookAlikesTest extends Programs {
 
   @Test
   void a_unit_parses_the_result_of_a_future(Pricing pricing) throws Exception {
-    inConflict(() -> pricing.payQuote(payer, payee, CompletableFuture.completedFuture("12")));
+    waitingInConflict(
+        () -> pricing.payQuote(payer, payee, CompletableFuture.completedFuture("12")));
     assertMoved(12);
   }
 
   @Test
   void a_unit_combines_two_computations(Pricing pricing) throws Exception {
-    inConflict(() -> pricing.payBestOffer(payer, payee, threads));
+    waitingInConflict(() -> pricing.payBestOffer(payer, payee, threads));
     assertMoved(6);
   }
 
   @Test
   void a_unit_waits_for_a_computation_of_an_executor(Pricing pricing) throws Exception {
-    inConflict(() -> pricing.payParcel(payer, payee, threads));
+    waitingInConflict(() -> pricing.payParcel(payer, payee, threads));
     assertMoved(9);
   }
 

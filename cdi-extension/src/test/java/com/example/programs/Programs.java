@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.UnitOfWork;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
+import io.supervised.engine.child.mailbox.Mailbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -26,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Gives each program two new accounts, threads, and a way to make its unit run again. */
+/** Gives each program two new accounts, threads, and a way to make its unit meet a lock. */
 @Tag("slow")
 @Tag("gate")
 @Isolated("All nodes of a JVM share the log.")
@@ -40,6 +43,7 @@ abstract class Programs {
   final ExecutorService threads = Executors.newCachedThreadPool();
   Supervisor supervisor;
   Entities<Account> accounts;
+  private ClusterSupervisor node;
   private Rival rival;
 
   interface Action {
@@ -60,7 +64,8 @@ abstract class Programs {
   }
 
   @BeforeEach
-  void openAccounts(Supervisor supervisor, Rival rival) {
+  void openAccounts(Supervisor supervisor, ClusterSupervisor node, Rival rival) {
+    this.node = node;
     this.supervisor = supervisor;
     this.rival = rival;
     accounts = supervisor.entities(Account.class);
@@ -73,33 +78,58 @@ abstract class Programs {
     threads.shutdownNow();
   }
 
-  /** Runs a unit that withdraws once from the payer and then calls the payee, which an older unit locks at first. */
+  /** Runs a unit that withdraws once from the payer and then calls the payee, which an older unit locks at first. The unit must be repeated. */
   void inConflict(Action unit) throws Exception {
     inConflict(unit, () -> {});
   }
 
   /** Also runs an action on another thread than the unit, after its first attempt and before its last. */
   void inConflict(Action unit, Action meanwhile) throws Exception {
+    assertThat(behindOlderUnit(unit, meanwhile)).as("the unit has run again").isTrue();
+  }
+
+  /** As {@link #inConflict}, for a unit that must run once, and wait for the lock. */
+  void waitingInConflict(Action unit) throws Exception {
+    waitingInConflict(unit, () -> {});
+  }
+
+  /** Also runs an action on another thread while the unit waits. */
+  void waitingInConflict(Action unit, Action meanwhile) throws Exception {
+    assertThat(behindOlderUnit(unit, meanwhile)).as("the unit has run again").isFalse();
+  }
+
+  private boolean behindOlderUnit(Action unit, Action meanwhile) throws Exception {
     Future<?> older;
     Future<?> younger;
     boolean repeated;
     try (Pause pause = new Pause(payee)) {
       older = start(() -> rival.lock(payee));
       pause.awaitArrivals(1);
+      long locked = System.currentTimeMillis();
+      until(() -> System.currentTimeMillis() > locked);
       younger = start(unit);
-      awaitRepetition(younger);
+      repeated = awaitRepetitionOrWait(younger);
       meanwhile.run();
-      repeated = awaitRepetition(younger);
+      awaitRepetitionOrWait(younger);
     }
     resultOf(older);
     resultOf(younger);
-    assertThat(repeated).as("the unit has run again").isTrue();
+    return repeated;
   }
 
-  private boolean awaitRepetition(Future<?> unit) {
+  private boolean awaitRepetitionOrWait(Future<?> unit) {
     int expected = Account.withdrawalsOf(payer) + 2;
-    until(() -> unit.isDone() || Account.withdrawalsOf(payer) >= expected);
-    return Account.withdrawalsOf(payer) >= expected;
+    Mailbox locked = DeliveryControl.node(node)
+        .orElseThrow()
+        .parts()
+        .children
+        .host
+        .activationOf("account/" + payee)
+        .orElseThrow()
+        .mailbox();
+    until(
+        () -> unit.isDone() || Account.withdrawalsOf(payer) >= expected || locked.hasWaitingCall());
+    return !locked.hasWaitingCall() && Account.withdrawalsOf(payer) >= expected;
   }
 
   Future<?> start(Action action) {

@@ -231,7 +231,7 @@ class ReachedArgumentsTest extends Programs {
     @Inject
     Event<Returned> returns;
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void payLookedUpPrice(String from, String to, Line line) {
       long cents = tariff.get().priceOf(line);
       for (Tariff each : tariff) {
@@ -306,13 +306,13 @@ class ReachedArgumentsTest extends Programs {
       move(from, to, catalog.of(decorated) + catalog.forMembers(from, to, intercepted));
     }
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void payAndLog(String from, String to, Line line) {
       LOG.debugf("booking %s of %s", Preconditions.checkNotNull(line), line.basket.lines);
       move(from, to, prices.of(line));
     }
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void payDearest(String from, String to, Basket basket) {
       List<Line> sorted =
           basket.lines.stream().filter(line -> line.cents > 0).collect(Collectors.toList());
@@ -320,7 +320,7 @@ class ReachedArgumentsTest extends Programs {
       move(from, to, ImmutableList.copyOf(sorted).reverse().get(0).cents());
     }
 
-    @UnitOfWork
+    @UnitOfWork(repeat = false)
     public void payTariff(String from, String to, Map<String, Long> tariffs, AtomicLong fee) {
       move(
           from,
@@ -353,60 +353,60 @@ class ReachedArgumentsTest extends Programs {
 
   @Test
   void a_unit_changes_the_lines_of_its_own_iterable(Till till) throws Exception {
-    inConflict(() -> till.discountEach(payer, payee, basket));
+    waitingInConflict(() -> till.discountEach(payer, payee, basket));
     assertMoved(10);
   }
 
   @Test
   void a_unit_changes_the_lines_that_it_has_grouped(Till till) throws Exception {
-    inConflict(() -> till.discountGroups(payer, payee, basket.lines));
+    waitingInConflict(() -> till.discountGroups(payer, payee, basket.lines));
     assertMoved(10);
   }
 
   @Test
   void a_composed_function_changes_a_line(Till till) throws Exception {
-    inConflict(() -> till.applyRule(payer, payee, line));
+    waitingInConflict(() -> till.applyRule(payer, payee, line));
     assertMoved(10);
   }
 
   @Test
   void a_unit_drains_the_view_of_a_map(Till till) throws Exception {
     TreeMap<Long, String> due = new TreeMap<>(Map.of(10L, "tea", 30L, "cake"));
-    inConflict(() -> till.payFirst(payer, payee, due));
+    waitingInConflict(() -> till.payFirst(payer, payee, due));
     assertThat(due).containsOnlyKeys(30L);
     assertMoved(10);
   }
 
   @Test
   void a_library_changes_a_line_by_reflection(Till till) throws Exception {
-    inConflict(() -> till.patch(payer, payee, line));
+    waitingInConflict(() -> till.patch(payer, payee, line));
     assertMoved(10);
   }
 
   @Test
   void an_interceptor_changes_a_line(Till till) throws Exception {
-    inConflict(() -> till.payIntercepted(payer, payee, line));
+    waitingInConflict(() -> till.payIntercepted(payer, payee, line));
     assertMoved(10);
   }
 
   @Test
   void the_decorator_and_the_interceptor_of_a_called_bean_change_lines(Till till) throws Exception {
     Line other = new Line();
-    inConflict(() -> till.payQuoted(payer, payee, line, other));
+    waitingInConflict(() -> till.payQuoted(payer, payee, line, other));
     assertMoved(20);
   }
 
   @Test
   void a_unit_checks_logs_and_prices_its_line_while_another_is_marked(Till till) throws Exception {
     Line other = basket.add();
-    inConflict(() -> till.payAndLog(payer, payee, line), () -> other.booked = true);
+    waitingInConflict(() -> till.payAndLog(payer, payee, line), () -> other.booked = true);
     assertThat(other.booked).isTrue();
     assertMoved(20);
   }
 
   @Test
   void a_unit_sorts_a_copy_while_the_basket_grows(Till till) throws Exception {
-    inConflict(
+    waitingInConflict(
         () -> till.payDearest(payer, payee, basket),
         () -> basket.add().basket.lines.get(0).booked = true);
     assertThat(basket.lines).hasSize(2);
@@ -418,7 +418,7 @@ class ReachedArgumentsTest extends Programs {
   void a_unit_reads_a_concurrent_map_and_a_counter_that_others_change(Till till) throws Exception {
     Map<String, Long> tariffs = new ConcurrentHashMap<>(Map.of("tea", 8L));
     AtomicLong fee = new AtomicLong(1);
-    inConflict(
+    waitingInConflict(
         () -> till.payTariff(payer, payee, tariffs, fee),
         () -> tariffs.put("cake", fee.incrementAndGet()));
     assertThat(tariffs).hasSize(2);
@@ -427,7 +427,7 @@ class ReachedArgumentsTest extends Programs {
 
   @Test
   void looked_up_beans_and_an_observer_read_a_line_while_it_is_marked(Till till) throws Exception {
-    inConflict(() -> till.payLookedUpPrice(payer, payee, line), () -> line.booked = true);
+    waitingInConflict(() -> till.payLookedUpPrice(payer, payee, line), () -> line.booked = true);
     assertThat(line.booked).isTrue();
     assertMoved(60);
   }
@@ -436,21 +436,22 @@ class ReachedArgumentsTest extends Programs {
   void looked_up_beans_and_an_observer_change_lines(Till till) throws Exception {
     Line[] lines = {line};
     Line[] more = {new Line(), new Line(), new Line(), new Line()};
-    inConflict(() -> till.applyOffers(payer, payee, lines, more[0], more[1], more[2], more[3]));
+    waitingInConflict(
+        () -> till.applyOffers(payer, payee, lines, more[0], more[1], more[2], more[3]));
     assertMoved(50);
   }
 
   @Test
   void a_unit_changes_the_key_of_a_hash_set(Till till) throws Exception {
     Set<Shelf> shelves = new HashSet<>(Set.of(new Shelf()));
-    inConflict(() -> till.renumber(payer, payee, shelves));
+    waitingInConflict(() -> till.renumber(payer, payee, shelves));
     assertThat(shelves).extracting(shelf -> shelf.number).containsExactly(2);
     assertMoved(10);
   }
 
   @Test
   void a_unit_gets_the_services_of_libraries(Till till) throws Exception {
-    inConflict(() ->
+    waitingInConflict(() ->
         till.payWithTools(payer, payee, new ObjectMapper(), Clock.systemUTC(), new Random(1)));
     assertMoved(20);
   }

@@ -136,7 +136,7 @@ class ServicesTest extends Programs {
       from.pay(to, 10);
       return from.balance();
     };
-    inConflict(() -> assertThat(transactions.execute(transfer)).isEqualTo(90));
+    waitingInConflict(() -> assertThat(transactions.execute(transfer)).isEqualTo(90));
     assertMoved(10);
   }
 

@@ -1,6 +1,8 @@
 package io.supervised.cdi;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -15,7 +17,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
-import io.supervised.cdi.hazard.CodeDecisions;
+import io.supervised.cdi.hazard.ParallelArguments;
 import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.MemberUseReader;
 import io.supervised.engine.base.stub.MethodCode;
@@ -51,28 +53,14 @@ class ArchitectureTest {
         .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
   }
 
-  /** These decisions are frozen, and a new inspection may only warn. The workflows list their own caller. */
+  /** An inspection may refuse code, but never decides what commits. */
   @ArchTest
-  static void only_these_classes_let_an_inspection_decide(JavaClasses classes) {
-    assertThat(classes.stream()
-            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
-            .filter(call -> call.getTargetOwner().isAssignableTo(CodeDecisions.class)
-                && !call.getOriginOwner().isAssignableTo(CodeDecisions.class))
-            .map(call -> topLevelName(call.getOriginOwner()) + " " + call.getName())
-            .distinct())
-        .containsExactlyInAnyOrder(
-            "ContainerInstances effectOf",
-            "InterceptedCall effectOf",
-            "OriginalArguments effectsOf",
-            "UnitRunner startsThreads",
-            "UnitRunner hazardOfParallelStream");
-  }
-
-  private static String topLevelName(JavaClass type) {
-    return type.getEnclosingClass()
-        .map(ArchitectureTest::topLevelName)
-        .orElse(type.getSimpleName());
-  }
+  static final ArchRule a_running_method_uses_no_inspection_except_to_be_refused = noClasses()
+      .that()
+      .resideInAnyPackage("io.supervised.cdi.repetition", "io.supervised.cdi.transaction")
+      .should()
+      .accessClassesThat(resideInAPackage("io.supervised.cdi.hazard")
+          .and(not(equivalentTo(ParallelArguments.class))));
 
   @ArchTest
   static final ArchRule no_other_way_leads_to_the_class_files = noClasses()

@@ -114,8 +114,15 @@ class InitialUniqueValuesTest {
 
   @ApplicationScoped
   static class Office {
-    @UnitOfWork
+    @Inject
+    Office self;
+
     public void run(Runnable work) {
+      NamedCode.pass(work, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable work) {
       work.run();
     }
   }

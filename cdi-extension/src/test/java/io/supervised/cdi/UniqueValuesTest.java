@@ -296,8 +296,15 @@ class UniqueValuesTest {
 
   @ApplicationScoped
   static class Office {
+    @Inject
+    Office self;
+
+    public void run(Runnable work) {
+      NamedCode.pass(work, self::repeat);
+    }
+
     @UnitOfWork
-    void run(Runnable work) {
+    public void repeat(Runnable work) {
       work.run();
     }
   }

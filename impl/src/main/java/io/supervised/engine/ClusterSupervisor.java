@@ -31,8 +31,10 @@ import io.supervised.engine.cluster.LateDataException;
 import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.tree.CarriedFields;
+import io.supervised.engine.feature.outbox.CallerTransaction;
 import io.supervised.engine.feature.outbox.EventsAfterCommit;
 import io.supervised.engine.feature.outbox.OutboxContainer;
+import io.supervised.engine.feature.unit.ArgumentImages;
 import io.supervised.engine.feature.unit.BeanEvent;
 import io.supervised.engine.feature.unit.BeanUnit;
 import io.supervised.engine.feature.unit.NodeUnits;
@@ -75,6 +77,10 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   private final NodeMeters meters = new NodeMeters();
   private final WorkCatalogs catalogs = new WorkCatalogs();
   private volatile boolean joined;
+
+  /** Null until a unit of an ordinary bean or an intercepted method needs it. */
+  private volatile @Nullable Codec comparingCodec;
+
   private Optional<AdminEndpoint> admin = Optional.empty();
 
   /**
@@ -220,7 +226,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private JoinedNode join(Optional<ReloadingContext> adminTls, long startNanos) {
     Node joining = Node.connect(plan);
-    slot.setFeatures(new FeatureWiring(joining, slot.container));
+    slot.setFeatures(new FeatureWiring(joining, slot.container, () -> slot.repeatsUnits));
     LocalOperator operator = MaintenanceWiring.install(
         joining, () -> slot.features().unitFeature.roles(), meters, catalogs);
     adminTls.ifPresent(tls -> joining.monitor().watchCertificate("admin", tls));
@@ -376,11 +382,35 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /** Runs a {@link io.supervised.UnitOfWork} method of an ordinary bean as a new unit, and returns or throws what its body does. */
-  public @Nullable Object runUnit(Class<?> bean, Method method, Callable<@Nullable Object> body)
+  public @Nullable Object runUnit(
+      Class<?> bean,
+      Method method,
+      boolean repeat,
+      ArgumentImages arguments,
+      Callable<@Nullable Object> body)
       throws Exception {
     BlockingGuard.check(method.getName());
     slot.nodeFor("The unit of work " + method.getName() + "()", Optional.empty());
-    return new BeanUnit(slot.features().units(), bean, method).run(body);
+    return new BeanUnit(slot.features().units(), bean, method)
+        .run(repeat, isInTransaction(), arguments, body);
+  }
+
+  /** Whether this thread has a JTA transaction that has not ended. */
+  public boolean isInTransaction() {
+    return slot.container
+        .transaction()
+        .filter(open -> open.state() != CallerTransaction.State.ENDED)
+        .isPresent();
+  }
+
+  /** Records the arguments of a method that may run again; {@code maxObjects} limits each of them. */
+  public ArgumentImages imagesOf(Method method, @Nullable Object[] arguments, int maxObjects) {
+    Codec codec = comparingCodec;
+    if (codec == null) {
+      codec = plan.comparingCodec();
+      comparingCodec = codec;
+    }
+    return ArgumentImages.of(method, arguments, codec, maxObjects);
   }
 
   /** The codec for stored values, which also allows these types. It writes what every compatible release can read. */

@@ -4,7 +4,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.probe.NodeFaults;
 import java.util.Optional;
 
-/** Injects failures into a node, for tests that run several nodes in one JVM. The node does not recover from any of them. */
+/** Injects failures into a node, for tests that run several nodes in one JVM. The node does not recover from a crash, a partition or a pause. */
 public final class FaultInjection {
 
   private FaultInjection() {}
@@ -26,6 +26,11 @@ public final class FaultInjection {
     Runnable cleanup = faults(supervisor).map(NodeFaults::suspendCallbacks).orElse(() -> {});
     crash(supervisor);
     return cleanup;
+  }
+
+  /** Rolls each unit of work back once before its commit, if the node would repeat it after a conflict. */
+  public static void repeatUnits(ClusterSupervisor supervisor) {
+    supervisor.slot.repeatsUnits = true;
   }
 
   /** Partitions the node from the others, so that neither side can determine whether the other is alive. */

@@ -15,6 +15,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Creates the features of one incarnation of a node, and registers their filters and tasks before it joins. */
 final class FeatureWiring {
@@ -23,7 +24,7 @@ final class FeatureWiring {
   final WatchFeature watchFeature;
   final Optional<NodeOutbox> outbox;
 
-  FeatureWiring(Node node, OutboxContainer container) {
+  FeatureWiring(Node node, OutboxContainer container, BooleanSupplier repeatsUnits) {
     NodeWiring parts = node.parts();
     List<SupervisedBean> beans = parts.plan.beans();
     queries = QueryFeature.install(
@@ -52,6 +53,8 @@ final class FeatureWiring {
         parts.routing.registrars,
         claims,
         parts.plan.hazards(),
+        parts.formats,
+        repeatsUnits,
         parts.configuration.ownership().available());
     parts.lifecycle.reportsOne(
         () -> unitFeature.roles().inDoubt().problem(parts.hosting.segments::exists));

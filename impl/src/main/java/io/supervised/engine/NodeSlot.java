@@ -39,6 +39,10 @@ final class NodeSlot implements ChildReference.RouterProvider {
   final StartupCalls startupCalls = new StartupCalls();
   final Duration deadline;
   volatile OutboxContainer container = OutboxContainer.NONE;
+
+  /** Set by {@link FaultInjection#repeatUnits}. */
+  volatile boolean repeatsUnits;
+
   private final boolean queriesBlock;
   private volatile @Nullable Node node;
   private volatile @Nullable FeatureWiring features;

@@ -6,7 +6,6 @@ import io.supervised.EntityQuery;
 import io.supervised.IdPage;
 import io.supervised.Supervisor;
 import io.supervised.engine.base.failure.ProductClasses;
-import io.supervised.engine.base.stub.CallGuard;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.SupervisorLocator;
@@ -59,9 +58,7 @@ record ScopedEntities<T>(
 
   @Override
   public Child<T> child(String id) {
-    Child<T> child = slot.child(type, scope, scope.full(name(id)), deadline);
-    CallGuard guard = UnitScope.guard();
-    return guard == null ? child : ((ChildReference<T>) child).guardedBy(guard);
+    return slot.child(type, scope, scope.full(name(id)), deadline);
   }
 
   @Override

@@ -45,6 +45,7 @@ public final class TestNode {
     this.config = configuration.register(loader);
     this.container = inLoader(() -> start(discovery, beans));
     this.supervisor = container.select(ClusterSupervisor.class).get();
+    FaultInjection.repeatUnits(supervisor);
   }
 
   private SeContainer start(boolean discovery, List<Class<?>> beans) {

@@ -3,6 +3,7 @@ package io.supervised.cdi.hazard;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.stub.ClassCache;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import java.security.CodeSource;
 import java.util.Collection;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class ApplicationClasses {
   }
 
   public boolean contains(Class<?> type) {
-    if (type.isArray() || ObjectKinds.isOfJdk(type)) {
+    if (type.isArray() || JdkTypes.isJdkClass(type)) {
       return false;
     }
     String archive = ARCHIVES.get(type);

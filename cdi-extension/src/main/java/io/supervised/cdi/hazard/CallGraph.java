@@ -147,7 +147,15 @@ final class CallGraph {
 
   /** The class through which a step uses a member; {@code Object} if there is none, or the application lacks it. */
   static Class<?> ownerOf(Executable in, Step step) {
-    return ClassFiles.ownerOf(in.getDeclaringClass(), step);
+    if (step.owner().isEmpty()) {
+      return Object.class;
+    }
+    try {
+      return Class.forName(
+          step.owner().replace('/', '.'), false, in.getDeclaringClass().getClassLoader());
+    } catch (ClassNotFoundException | LinkageError optionalLibrary) {
+      return Object.class;
+    }
   }
 
   /** The method that a class declares or inherits. */
@@ -192,7 +200,14 @@ final class CallGraph {
 
   /** The field that a step uses. */
   static Optional<Field> fieldOf(Executable in, Step step) {
-    return ClassFiles.findField(in.getDeclaringClass(), step);
+    try {
+      return Declarations.typesOf(ownerOf(in, step)).stream()
+          .flatMap(type -> Stream.of(type.getDeclaredFields()))
+          .filter(field -> field.getName().equals(step.member()))
+          .findFirst();
+    } catch (LinkageError optionalLibrary) {
+      return Optional.empty();
+    }
   }
 
   /** The message, unless one of these methods accepts it, or the method in whose source one of them stands. */

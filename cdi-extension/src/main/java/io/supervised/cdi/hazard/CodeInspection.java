@@ -43,10 +43,10 @@ public final class CodeInspection {
    * The result of an inspection.
    *
    * @param hazards one message for each place that can give a wrong result
-   * @param forkingUnits the units of work that can call entities on other threads
+   * @param refusals one message for each place that fails the deployment of any node
    */
   public record Findings(
-      List<String> hazards, Set<Method> forkingUnits, CreatedExceptions exceptions) {}
+      List<String> hazards, List<String> refusals, CreatedExceptions exceptions) {}
 
   /** Takes the class of an enabled bean, interceptor or decorator. */
   public void see(Class<?> bean) {
@@ -102,7 +102,7 @@ public final class CodeInspection {
     Set<Executable> leadingToStart = graph.leadingTo(starting, inUnits);
 
     Set<String> hazards = new TreeSet<>();
-    Set<Method> forking = new HashSet<>();
+    Set<String> refusals = new TreeSet<>();
     new StubBypasses(graph, receivers, supervised).in(sites).forEach(hazards::add);
     for (Class<?> bean : subjects) {
       boolean entity = EntityType.of(bean).isPresent();
@@ -120,11 +120,7 @@ public final class CodeInspection {
           for (Site start : new ThreadStarts(graph, code, classes, entities).inUnit(starting)) {
             graph
                 .unlessAccepted(describeStart(unit, start), unit, code, start.in())
-                .forEach(hazards::add);
-            // The other callers of a unit must not pay for the lambda of one.
-            if (code.equals(unit)) {
-              forking.add(unit);
-            }
+                .forEach(refusals::add);
           }
         }
       }
@@ -154,7 +150,9 @@ public final class CodeInspection {
       }
     }
     return new Findings(
-        List.copyOf(hazards), forking, new CreatedExceptions(graph, sites, supervised));
+        List.copyOf(hazards),
+        List.copyOf(refusals),
+        new CreatedExceptions(graph, sites, supervised));
   }
 
   /** The reasons in the code of these handlers, and in what they call, for which their attempts cannot be ended safely. */

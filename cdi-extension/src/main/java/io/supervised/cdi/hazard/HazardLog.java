@@ -45,7 +45,7 @@ interface HazardLog extends BasicLogger {
   @Message(
       id = 8603,
       value =
-          "The @UnitOfWork method %s starts work on other threads with %s in %s, whose calls can commit apart from"
+          "The @UnitOfWork method %s starts work on other threads with %s in %s, whose calls would commit apart from"
               + " the unit. Use a loop or a sequential stream, or do that work before or after the unit")
   String startsThreads(String unit, String operation, String place);
 

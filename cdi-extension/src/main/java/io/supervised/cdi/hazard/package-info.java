@@ -1,7 +1,6 @@
 /**
  * Reads the application's class files. {@link io.supervised.cdi.hazard.CodeInspection} finds code that bypasses a stub or a
- * unit of work during the deployment, and {@link io.supervised.cdi.hazard.CodeDecisions} has all that an inspection decides
- * at run time.
+ * unit of work during the deployment. An inspection may refuse code, but never decides what commits.
  */
 @NullMarked
 package io.supervised.cdi.hazard;

@@ -8,7 +8,6 @@ import io.supervised.UnitOfWork;
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.cdi.broadcast.Received;
-import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.repetition.RunInterceptors;
 import io.supervised.cdi.repetition.RunsTracked;
 import io.supervised.cdi.repetition.UnitInterceptor;
@@ -70,7 +69,6 @@ public class QuarkusExtension implements BuildCompatibleExtension {
             UnitInterceptor.class,
             RunsTracked.class,
             KeyedUnits.class,
-            ApplicationCode.class,
             QuarkusNode.class,
             SupervisorProducers.class)
         .forEach(add);

@@ -4,7 +4,6 @@ import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedRuntime;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.DurableEvents;
-import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ClusterWide;
@@ -63,7 +62,6 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
       Instance<Supervisor> supervisor,
       Instance<ClusterSupervisor> engine,
       Instance<KeyedUnits> keyedUnits,
-      Instance<ApplicationCode> code,
       Instance<IdentitySource> users,
       @Any Instance<CallContextPropagator> propagators,
       @Any Instance<ValueAdapter<?, ?>> adapters,

@@ -1,9 +1,10 @@
 package io.supervised.cdi.repetition;
 
-import io.supervised.cdi.hazard.CallEffect;
+import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.Savepoint;
 import io.supervised.engine.child.unit.UnitConflictException;
+import io.supervised.engine.feature.unit.ArgumentImages;
 import io.supervised.engine.feature.unit.UnitLog;
 import io.supervised.engine.feature.unit.UnitRules;
 import io.supervised.engine.feature.unit.UnitScope;
@@ -21,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed run of the method that begins a unit or the call of an entity is rolled back at once, because a fallback
  * may follow. The exception of any other method may be meant for its caller, so its run is rolled back only for a
  * repetition. If a run cannot be rolled back alone and an interceptor continues, the whole call fails. Outside units,
- * a run that has changed another child keeps its own changes too, because they may record that call. Locks and permits
- * do not count. Used by one thread
- * at a time.
+ * that includes a run which has changed both its own state and another child, because the one may record the other. Locks
+ * and permits do not count. Used by one thread at a time.
  */
 final class InterceptedCall {
 
@@ -41,7 +41,7 @@ final class InterceptedCall {
   private final @Nullable CallTransactions atomicCall;
 
   private volatile @Nullable Run last;
-  private volatile @Nullable OriginalArguments ofFailedUnit;
+  private volatile @Nullable RunArguments ofFailedUnit;
   private @Nullable UnitConflictException hiddenConflict;
 
   /** Null unless a timeout can leave an asynchronous unit running. */
@@ -111,6 +111,14 @@ final class InterceptedCall {
     if (traits.others() > 0) {
       throwHiddenConflict();
     }
+    Run replaced = last;
+    if (replaced != null
+        && replaced.undone
+        && hiddenConflict == null
+        && traits.hasFallback()
+        && !traits.isAsynchronous()) {
+      replaced.require(replaced.unit, replaced.arguments::checkUnchanged);
+    }
     Returned ended = returned;
     returned = null;
     if (ended != null && result == ended.token()) {
@@ -179,45 +187,63 @@ final class InterceptedCall {
       previous.prepareRepetition(unit, invocation);
     }
     hiddenConflict = null;
-    try (OriginalArguments arguments =
-        new OriginalArguments(invocation, units::code, units::hazards)) {
-      Run run = new Run(unit, arguments);
-      last = run;
-      // An asynchronous interceptor has left the thread on which the unit would have begun.
-      return unit == null && traits.unit() && !traits.ofEntity()
-          ? run.perform(() -> beginUnit(invocation))
-          : run.perform(() -> proceedInTime(invocation));
+    if (entered != null && atomicCall != null && traits.others() == 0 && !traits.byReference()) {
+      return runOnCopies(unit, atomicCall, invocation);
+    }
+    // Fault Tolerance exists to repeat, so its methods pay for the comparison of arguments of any
+    // size.
+    int limit = traits.faultTolerant() ? Integer.MAX_VALUE : ArgumentImages.MAX_OBJECTS;
+    Run run = new Run(unit, new RunArguments(invocation, units.imagesOf(invocation, limit)));
+    last = run;
+    // An asynchronous interceptor has left the thread on which the unit would have begun.
+    return unit == null && traits.unit() && !traits.ofEntity()
+        ? run.perform(() -> beginUnit(invocation))
+        : run.perform(() -> proceedInTime(invocation));
+  }
+
+  /** Neither the caller of a child nor Fault Tolerance sees what the method does to its arguments, so each run gets its own. */
+  private @Nullable Object runOnCopies(
+      @Nullable UnitScope unit, CallTransactions call, InvocationContext invocation)
+      throws Exception {
+    Object[] received = invocation.getParameters().clone();
+    Run run = new Run(unit, new RunArguments(invocation, ArgumentImages.none(method)));
+    last = run;
+    invocation.setParameters(call.copyOf(received));
+    try {
+      return run.perform(() -> proceedInTime(invocation));
+    } finally {
+      invocation.setParameters(received);
     }
   }
 
-  /**
-   * Runs a unit that lies within an interceptor. If that repeats a failed unit, the next one must remember the original
-   * arguments for its own attempts, and not those that the failed one has left.
-   */
+  /** Runs a unit that lies within an interceptor. If that repeats a failed unit, the arguments must be unchanged. */
   @Nullable
   Object beginWithinInterceptors(InvocationContext invocation) throws Exception {
-    OriginalArguments earlier = ofFailedUnit;
-    ofFailedUnit = null;
+    RunArguments earlier = ofFailedUnit;
     if (earlier != null && earlier.areThoseOf(invocation)) {
-      earlier.reset();
+      earlier.checkRepeatable();
     }
-    return units.begin(invocation, invocation::proceed, arguments -> {
-      arguments.limitToChangesSoFar();
+    ofFailedUnit = null;
+    RunArguments arguments =
+        new RunArguments(invocation, units.imagesOf(invocation, ArgumentImages.MAX_OBJECTS));
+    try {
+      return units.begin(invocation, arguments.images(), invocation::proceed);
+    } catch (Exception | Error thrown) {
+      arguments.runFailed(thrown);
       ofFailedUnit = arguments;
-    });
+      throw thrown;
+    }
   }
 
   private @Nullable Object beginUnit(InvocationContext invocation) throws Exception {
-    AsynchronousRuns.Unit unit = mayCommit -> units.begin(
-        invocation,
-        () -> {
+    AsynchronousRuns.Unit unit = mayCommit ->
+        units.begin(invocation, units.imagesOf(invocation, ArgumentImages.MAX_OBJECTS), () -> {
           Object result = proceedInTime(invocation);
           if (failureOf(result) == null && !mayCommit.getAsBoolean()) {
             throw RepetitionLog.LOG.timedOut(name());
           }
           return result;
-        },
-        arguments -> {});
+        });
     return asynchronous == null ? unit.run(() -> true) : asynchronous.run(unit);
   }
 
@@ -256,14 +282,15 @@ final class InterceptedCall {
   }
 
   private String name() {
-    return RepetitionLog.nameOf(method);
+    return UnitLog.nameOf(method);
   }
 
   private final class Run {
     final @Nullable UnitScope unit;
     final @Nullable Savepoint savepoint;
     boolean undone;
-    private final OriginalArguments arguments;
+    private final RunArguments arguments;
+    private final CallerState caller;
     private final UnitScope.@Nullable Mark calls;
     private final boolean inTransaction = atomicCall != null && atomicCall.isActive();
     private final boolean outermost = entered != null || (enclosing == null && traits.unit());
@@ -274,13 +301,10 @@ final class InterceptedCall {
 
     private @Nullable RuntimeException refusal;
 
-    /** To be logged if an interceptor continues. */
-    private @Nullable String warning;
+    /** Whether it has changed its own state outside a unit. */
+    private boolean changedOwnState;
 
-    /** Whether its changes remain only because of a child without state, which may just as well have changed nothing. */
-    private boolean keptInDoubt;
-
-    Run(@Nullable UnitScope unit, OriginalArguments arguments) {
+    Run(@Nullable UnitScope unit, RunArguments arguments) {
       this.unit = unit;
       this.arguments = arguments;
       boolean unchanged =
@@ -289,7 +313,10 @@ final class InterceptedCall {
       this.calls = unit == null
           ? null
           : unit.mark(
-              savepoint == null && entered == null && (ofRunningChild || arguments.canChange()));
+              savepoint == null && entered == null && (ofRunningChild || arguments.areMutable()));
+      // The comparison shows whether a value is a changed part of the caller's state.
+      this.caller =
+          CallerState.before(method, outermost && entered == null && !arguments.areValues(), true);
     }
 
     boolean hasChanged() {
@@ -302,7 +329,7 @@ final class InterceptedCall {
       if (fallback.hasChanged()) {
         refuse(RepetitionLog.LOG.interruptCaught(name()));
       } else {
-        undo(false);
+        undo();
       }
       checkUndone();
     }
@@ -310,7 +337,7 @@ final class InterceptedCall {
     @Nullable
     Object perform(Callable<@Nullable Object> body) throws Exception {
       try {
-        Object result = call(body);
+        Object result = body.call();
         Optional.ofNullable(failureOf(result)).ifPresent(this::failed);
         return result;
       } catch (Exception | Error thrown) {
@@ -329,51 +356,32 @@ final class InterceptedCall {
       }
     }
 
-    private @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
-      try {
-        return body.call();
-      } finally {
-        arguments.limitToChangesSoFar();
-      }
-    }
-
     private void failed(Throwable thrown) {
       failure = thrown;
+      arguments.runFailed(thrown);
       if (outermost || savepoint != null) {
-        // The caller of an ordinary bean may still want to see what the method has put into its
-        // arguments.
-        undo(entered != null || traits.hasFallback());
+        undo();
       } else {
         changed = calls != null && calls.hasChanged();
       }
     }
 
-    private void undo(boolean withArguments) {
-      if (unit == null && savepoint != null) {
-        boolean changedChild = hasCalled(savepoint, CallEffect.CHANGE);
-        boolean kept = changedChild || hasCalled(savepoint, CallEffect.UNKNOWN);
-        if (savepoint.hasChanged()) {
-          keptInDoubt = kept && !changedChild;
-          warning = kept
-              ? RepetitionLog.LOG.changesKept(name())
-              : RepetitionLog.LOG.changesUndone(name());
+    private void undo() {
+      changedOwnState = unit == null && savepoint != null && savepoint.hasChanged();
+      if (unit == null && savepoint != null && savepoint.hasOutsideEffects()) {
+        // Its own changes may record the call, so they can be neither repeated nor undone.
+        if (changedOwnState) {
+          refuseUnless(
+              () -> Hazards.refuse(method, RepetitionLog.LOG.changesKept(name()), failure));
         }
-        if (kept) {
-          return;
-        }
+        return;
       }
       undone = true;
-      if (!((calls == null || calls.rollBack()) && (savepoint == null || savepoint.rollBack()))) {
-        refuse(RepetitionLog.LOG.notUndone(name(), failure));
-      } else if (withArguments) {
-        refuseUnless(arguments::reset);
+      if ((calls == null || calls.rollBack()) && (savepoint == null || savepoint.rollBack())) {
+        caller.rollBack();
       } else {
-        refuseUnless(arguments::rollBackCaller);
+        refuse(RepetitionLog.LOG.notUndone(name(), failure));
       }
-    }
-
-    private boolean hasCalled(Savepoint since, CallEffect effect) {
-      return since.hasOutsideEffects(callee -> units.code().effectOf(callee) == effect);
     }
 
     void prepareRepetition(@Nullable UnitScope next, InvocationContext invocation) {
@@ -386,7 +394,24 @@ final class InterceptedCall {
         continueAfter(true);
       }
       if (undone && sameArguments) {
-        arguments.reset();
+        require(next, arguments::checkRepeatable);
+      }
+      if (outermost && entered == null && failure != null && units.isInTransaction()) {
+        require(next, this::refuseRows);
+      }
+    }
+
+    private void refuseRows() {
+      Hazards.refuse(method, RepetitionLog.LOG.rowsRemain(name()), failure);
+    }
+
+    /** Throws what the check throws, and fails the running unit or the call with it, whatever an interceptor does next. */
+    void require(@Nullable UnitScope running, Runnable check) {
+      try {
+        check.run();
+      } catch (RuntimeException refused) {
+        refusal = running == null ? refused : running.failed(refused);
+        throw refusal;
       }
     }
 
@@ -397,12 +422,12 @@ final class InterceptedCall {
       } else if (!undone
           && repeats
           && (savepoint != null || (calls != null && (outermost || calls.hasChanged())))) {
-        undo(false);
+        undo();
       } else if (!undone && changed) {
         refuse(RepetitionLog.LOG.notUndone(name(), failure));
       }
       if (inTransaction) {
-        refuseUnless(() -> units.hazards().report(method, RepetitionLog.LOG.rowsRemain(name())));
+        refuseUnless(this::refuseRows);
       }
       checkUndone();
     }
@@ -422,10 +447,8 @@ final class InterceptedCall {
     void checkUndone() {
       if (refusal != null) {
         throw refusal;
-      } else if (warning != null && keptInDoubt) {
-        units.hazards().warnUnlessStrict(method, warning);
-      } else if (warning != null) {
-        units.hazards().warn(method, warning);
+      } else if (undone && changedOwnState) {
+        units.hazards().warn(method, RepetitionLog.LOG.changesUndone(name()));
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.repetition;
 
+import io.supervised.ByReference;
 import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.cdi.transaction.UnitBeans;
 import io.supervised.engine.base.stub.Declarations;
@@ -14,12 +15,20 @@ import java.util.concurrent.ConcurrentHashMap;
  * What the annotations of an intercepted method say.
  *
  * @param unit whether it is a unit of work
+ * @param repeat whether the node may repeat that unit
+ * @param byReference whether a local caller may share its arguments with a child
  * @param bindings as in {@link TrackedMethods#bindings}
  * @param faultTolerant whether one of them belongs to Fault Tolerance
  * @param others the number of those that do not
  */
 record MethodTraits(
-    boolean ofEntity, boolean unit, List<String> bindings, boolean faultTolerant, long others) {
+    boolean ofEntity,
+    boolean unit,
+    boolean repeat,
+    boolean byReference,
+    List<String> bindings,
+    boolean faultTolerant,
+    long others) {
 
   private static final ClassValue<Map<Method, MethodTraits>> KNOWN = new ClassValue<>() {
     @Override
@@ -38,6 +47,8 @@ record MethodTraits(
           Declarations.typesOf(bean).stream()
               .anyMatch(type -> EntityType.of(type).isPresent()),
           UnitBeans.beginsUnit(bean, method),
+          UnitBeans.repeats(bean, method),
+          Declarations.of(bean, method).onMethodOrType(ByReference.class).isPresent(),
           bindings,
           tolerant > 0,
           bindings.size() - tolerant);

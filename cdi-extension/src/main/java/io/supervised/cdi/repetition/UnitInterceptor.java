@@ -1,6 +1,7 @@
 package io.supervised.cdi.repetition;
 
 import io.supervised.UnitOfWork;
+import io.supervised.engine.feature.unit.ArgumentImages;
 import io.supervised.engine.feature.unit.UnitLog;
 import io.supervised.engine.feature.unit.UnitScope;
 import jakarta.annotation.Priority;
@@ -34,24 +35,26 @@ public class UnitInterceptor implements Serializable {
     MethodTraits traits = MethodTraits.of(invocation);
     UnitScope unit = traits.ofEntity() ? UnitScope.currentAt(method) : UnitScope.current();
     if (traits.ofEntity()) {
-      return runInEntity(unit, method, invocation);
+      return runInEntity(unit, method, traits.repeat(), invocation);
     } else if (unit != null) {
-      return unit.nest(false, method, () -> units.runOnce(invocation, invocation::proceed));
+      return unit.nest(
+          false, method, traits.repeat(), () -> units.runOnce(invocation, invocation::proceed));
     }
     InterceptedCall tracked = RunInterceptors.callOf(invocation);
     if (tracked == null) {
-      return units.begin(invocation, invocation::proceed, arguments -> {});
+      return units.begin(
+          invocation, units.imagesOf(invocation, ArgumentImages.MAX_OBJECTS), invocation::proceed);
     }
     return traits.isAsynchronous()
         ? invocation.proceed()
         : tracked.beginWithinInterceptors(invocation);
   }
 
-  private @Nullable Object runInEntity(
-      @Nullable UnitScope unit, Method method, InvocationContext invocation) throws Exception {
+  private static @Nullable Object runInEntity(
+      @Nullable UnitScope unit, Method method, boolean repeat, InvocationContext invocation)
+      throws Exception {
     if (unit != null) {
-      units.admitThreadsOf(method);
-      return unit.nest(true, method, invocation::proceed);
+      return unit.nest(true, method, repeat, invocation::proceed);
     } else if (method.isAnnotationPresent(UnitOfWork.class)) {
       throw UnitLog.LOG.selfInvocation(method.getName());
     }

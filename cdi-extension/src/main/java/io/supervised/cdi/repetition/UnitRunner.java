@@ -1,16 +1,14 @@
 package io.supervised.cdi.repetition;
 
-import static java.util.Objects.requireNonNull;
-
 import io.supervised.OutcomeUnknownException;
-import io.supervised.cdi.hazard.ApplicationCode;
-import io.supervised.cdi.hazard.CodeDecisions;
+import io.supervised.cdi.hazard.ParallelArguments;
 import io.supervised.cdi.transaction.CommitGuard;
 import io.supervised.cdi.transaction.KeyedUnit;
 import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.problem.Hazards;
-import io.supervised.engine.feature.unit.UnitScope;
+import io.supervised.engine.feature.unit.ArgumentImages;
+import io.supervised.engine.feature.unit.UnitLog;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
@@ -21,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the units of work of ordinary beans for an interceptor. Thread-safe. */
@@ -35,7 +31,7 @@ final class UnitRunner implements Serializable {
 
   private transient volatile @Nullable ClusterSupervisor supervisor;
   private transient volatile @Nullable KeyedUnits keyedUnits;
-  private transient volatile @Nullable CodeDecisions code;
+  private transient volatile @Nullable ParallelArguments streams;
 
   /** Rolls a unit back whose method has returned a failed future. */
   @SuppressWarnings("serial") // never leaves this class
@@ -51,42 +47,40 @@ final class UnitRunner implements Serializable {
     this.container = container;
   }
 
-  /**
-   * Runs the body as a new unit, each attempt with the original arguments.
-   *
-   * @param onFailure gets those arguments if the unit throws
-   */
+  /** Runs the body as a new unit, whose arguments have these images. */
   @Nullable
   Object begin(
-      InvocationContext invocation,
-      Callable<@Nullable Object> body,
-      Consumer<OriginalArguments> onFailure)
+      InvocationContext invocation, ArgumentImages arguments, Callable<@Nullable Object> body)
       throws Exception {
     Class<?> bean = invocation.getTarget().getClass();
     Method method = invocation.getMethod();
+    @Nullable Object[] original = invocation.getParameters().clone();
+
+    CallerState caller = CallerState.before(method, arguments.areMutable(), false);
     AtomicBoolean attempted = new AtomicBoolean();
-    OriginalArguments arguments = new OriginalArguments(invocation, this::code, this::hazards);
     Runnable guard = CommitGuard.ofUnit();
-    try (arguments) {
-      return supervisor().runUnit(bean, method, () -> {
-        if (attempted.getAndSet(true)) {
-          arguments.reset();
-          invocation.setParameters(arguments.values());
-        }
-        Object result = runOnce(invocation, body);
-        if (result != null && MethodTraits.of(invocation).isAsynchronous()) {
-          checkCompleted(method, result);
-        }
-        guard.run();
-        return result;
-      });
+    try {
+      return supervisor()
+          .runUnit(bean, method, MethodTraits.of(invocation).repeat(), arguments, () -> {
+            if (attempted.getAndSet(true)) {
+              invocation.setParameters(
+                  original.clone()); // an inner interceptor may have set others
+            }
+            Object result = runOnce(invocation, body);
+            if (result != null && MethodTraits.of(invocation).isAsynchronous()) {
+              checkCompleted(method, result);
+            }
+            guard.run();
+            return result;
+          });
     } catch (FailedResultException failed) {
+      caller.rollBack();
       return failed.result;
     } catch (Exception | Error failed) {
       if (!(failed instanceof OutcomeUnknownException)) {
-        arguments.rollBackCaller();
+        caller.rollBack();
       }
-      onFailure.accept(arguments);
+
       throw failed;
     }
   }
@@ -97,7 +91,7 @@ final class UnitRunner implements Serializable {
       if (future instanceof CompletableFuture<?> stage && stage.isCompletedExceptionally()) {
         throw new FailedResultException(result);
       } else if (!future.isDone()) {
-        hazards().report(method, RepetitionLog.LOG.incompleteResult(RepetitionLog.nameOf(method)));
+        hazards().report(method, RepetitionLog.LOG.incompleteResult(UnitLog.nameOf(method)));
       }
     }
   }
@@ -105,38 +99,25 @@ final class UnitRunner implements Serializable {
   /** Runs the body in the current unit, unless its idempotency key has committed. */
   @Nullable
   Object runOnce(InvocationContext invocation, Callable<@Nullable Object> body) throws Exception {
-    admitThreadsOf(invocation.getMethod());
-    checkStreams(invocation);
+    streams().check(invocation.getMethod(), invocation.getParameters());
     Optional<KeyedUnit> keyed =
         keyedUnits().find(supervisor(), invocation.getTarget().getClass(), invocation.getMethod());
     return keyed.isEmpty() ? body.call() : keyed.get().run(invocation.getParameters(), body);
   }
 
-  /** Lets the threads of a method that calls entities on them join the current unit. */
-  void admitThreadsOf(Method unit) {
-    if (code().startsThreads(unit)) {
-      requireNonNull(UnitScope.current()).admitOtherThreads();
-    }
+  ArgumentImages imagesOf(InvocationContext invocation, int maxObjects) {
+    return supervisor().imagesOf(invocation.getMethod(), invocation.getParameters(), maxObjects);
   }
 
-  /** The deployment cannot know whether an argument will be a parallel stream. */
-  private void checkStreams(InvocationContext invocation) {
-    Object[] arguments = invocation.getParameters();
-    for (int at = 0; at < arguments.length; at++) {
-      if (arguments[at] instanceof BaseStream<?, ?> stream && stream.isParallel()) {
-        code().hazardOfParallelStream(invocation.getMethod(), at + 1).ifPresent(hazard -> {
-          hazards().report(invocation.getMethod(), hazard);
-          requireNonNull(UnitScope.current()).admitOtherThreads();
-        });
-      }
-    }
+  boolean isInTransaction() {
+    return supervisor().isInTransaction();
   }
 
-  CodeDecisions code() {
-    CodeDecisions found = code;
+  private ParallelArguments streams() {
+    ParallelArguments found = streams;
     if (found == null) {
-      found = container.createInstance().select(ApplicationCode.class).get();
-      code = found;
+      found = new ParallelArguments(container);
+      streams = found;
     }
     return found;
   }

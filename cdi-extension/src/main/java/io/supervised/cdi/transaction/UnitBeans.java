@@ -164,6 +164,14 @@ public final class UnitBeans {
             : isIntercepted(bean, method));
   }
 
+  /** The value of {@link UnitOfWork#repeat} for a method; true if it is no unit. */
+  public static boolean repeats(Class<?> bean, Method method) {
+    return find(method, UnitOfWork.class, new HashSet<>())
+        .or(() -> find(bean, UnitOfWork.class, new HashSet<>()))
+        .map(UnitOfWork::repeat)
+        .orElse(true);
+  }
+
   private static boolean isIntercepted(Class<?> bean, Method method) {
     return isAnnotated(bean)
         || (isAnnotated(method) && !method.getDeclaringClass().isInterface());

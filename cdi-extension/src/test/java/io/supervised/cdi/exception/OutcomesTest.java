@@ -149,7 +149,7 @@ class OutcomesTest {
   enum Before {
     NOTHING(false, 0, (order, id) -> {}),
     READ(false, 0, (order, id) -> order.wallets.get(id).debits()),
-    UNDECLARED_READ(false, 0, (order, id) -> order.wallets.get(id).isUsed()),
+    UNDECLARED_READ(true, 0, (order, id) -> order.wallets.get(id).isUsed()),
     LOOKUP(false, 0, (order, id) -> assertThat(order.wallets.ifExists(id)).isEmpty()),
     CAUGHT_REFUSAL(
         false, 0, (order, id) -> ignoring(() -> Failure.NO_SUCH_CHILD.call.accept(order.node))),

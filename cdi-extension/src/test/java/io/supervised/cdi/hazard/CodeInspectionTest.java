@@ -37,7 +37,8 @@ class CodeInspectionTest {
     List<Class<?>> entities = Stream.of(beans)
         .filter(bean -> bean.isAnnotationPresent(SupervisedEntity.class))
         .toList();
-    return inspection.inspect(entities, any -> true, false).hazards().stream()
+    CodeInspection.Findings found = inspection.inspect(entities, any -> true, false);
+    return Stream.concat(found.refusals().stream(), found.hazards().stream())
         .map(message -> message.replaceFirst("SUPV0*(\\d+).*?\\.(\\w+)\\(.*", "$1 $2"))
         .toList();
   }

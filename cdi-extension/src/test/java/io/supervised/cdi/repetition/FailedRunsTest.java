@@ -14,9 +14,6 @@ import io.supervised.spi.Coordination;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.faulttolerance.Retry;
@@ -28,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Which calls keep the failed run of a retried method outside a unit, on a strict node. */
+/** Which calls keep the failed run of a retried method from being undone, outside a unit and with default settings. */
 @Tag("slow")
 @Tag("gate")
 @Isolated("Fault Tolerance finds only one container in a JVM.")
@@ -42,11 +39,13 @@ class FailedRunsTest {
   enum Call {
     PERMIT,
     PERMIT_OF_OTHER_CHILD,
-    COMPUTATION,
     READ_ONLY,
+    READ_OF_READ,
+    KEYED,
     SERVICE,
-    CHANGE_THROUGH_SERVICE,
-    CHANGE_THROUGH_VIEW
+    CHANGE,
+    CHANGE_THROUGH_READ_ONLY,
+    CHANGE_THROUGH_TWO_READS
   }
 
   @Coordination
@@ -68,12 +67,9 @@ class FailedRunsTest {
     @Inject
     Entities<Vouchers> vouchers;
 
+    @ReadOnly
     public void takePermit() {
       permits.take();
-    }
-
-    public int compute() {
-      return Math.max(1, 2);
     }
 
     public int ask() throws IOException {
@@ -85,6 +81,7 @@ class FailedRunsTest {
       return ask();
     }
 
+    @ReadOnly
     public void spendVoucher() {
       vouchers.get("all").spend();
     }
@@ -92,11 +89,23 @@ class FailedRunsTest {
 
   @SupervisedEntity
   public static class Vouchers {
+    @Inject
+    Service service;
+
     @Keep
-    private NavigableMap<Integer, String> open = new TreeMap<>(Map.of(1, "tea", 2, "cake"));
+    private int spent;
 
     public void spend() {
-      open.navigableKeySet().pollFirst();
+      spent++;
+    }
+
+    @ReadOnly
+    public void askService(boolean spends) throws IOException {
+      if (spends) {
+        service.spendVoucher();
+      } else {
+        service.askReadOnly();
+      }
     }
   }
 
@@ -131,11 +140,13 @@ class FailedRunsTest {
       switch (call) {
         case PERMIT -> permits.take();
         case PERMIT_OF_OTHER_CHILD -> service.takePermit();
-        case COMPUTATION -> service.compute();
+        case READ_OF_READ -> vouchers.get("reader").askService(false);
+        case KEYED -> vouchers.child("all").withIdempotencyKey("key").run(Vouchers::spend);
         case READ_ONLY -> service.askReadOnly();
         case SERVICE -> service.ask();
-        case CHANGE_THROUGH_SERVICE -> service.spendVoucher();
-        case CHANGE_THROUGH_VIEW -> vouchers.get("all").spend();
+        case CHANGE_THROUGH_READ_ONLY -> service.spendVoucher();
+        case CHANGE_THROUGH_TWO_READS -> vouchers.get("reader").askService(true);
+        case CHANGE -> vouchers.get("all").spend();
       }
       debits++;
       if (!failed) {
@@ -153,7 +164,7 @@ class FailedRunsTest {
   @BeforeAll
   static void start() {
     application = WithFaultTolerance.start(
-        true,
+        false,
         Wallet.class.getClassLoader(),
         Stream.of(Wallet.class, Permits.class, Service.class, Vouchers.class));
   }
@@ -164,22 +175,18 @@ class FailedRunsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PERMIT", "PERMIT_OF_OTHER_CHILD", "COMPUTATION", "READ_ONLY"})
-  void a_call_that_coordinates_or_reads_keeps_no_run(Call call) throws IOException {
+  @EnumSource(names = {"PERMIT", "PERMIT_OF_OTHER_CHILD", "READ_ONLY", "READ_OF_READ", "KEYED"})
+  void a_run_is_undone_after_a_call_that_coordinates_reads_or_has_a_key(Call call)
+      throws IOException {
     wallet.pay(call);
     assertThat(wallet.debits()).isOne();
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"CHANGE_THROUGH_SERVICE", "CHANGE_THROUGH_VIEW"})
-  void a_change_of_a_state_keeps_the_run(Call call) throws IOException {
-    wallet.pay(call);
-    assertThat(wallet.debits()).isEqualTo(2);
-  }
+  @EnumSource(names = {"SERVICE", "CHANGE", "CHANGE_THROUGH_READ_ONLY", "CHANGE_THROUGH_TWO_READS"})
+  void any_other_call_fails_the_whole_call(Call call) {
+    assertThatThrownBy(() -> wallet.pay(call)).hasMessageStartingWith("SUPV08616");
 
-  @Test
-  void a_child_without_state_that_may_have_acted_fails_the_call() {
-    assertThatThrownBy(() -> wallet.pay(Call.SERVICE)).hasMessageStartingWith("SUPV08616");
     assertThat(wallet.debits()).isZero();
   }
 

@@ -37,8 +37,10 @@ record GeneratedUnit(
       this(type, creation, lines, List.of(ownChanges));
     }
 
-    boolean isThreadSafe() {
-      return type.matches("(Concurrent|Ledger|Journal|Tickets).*");
+    /** Whether a unit that only reads it must be repeated. A ledger counts its reads. */
+    boolean isValue() {
+      return !type.matches(
+          "(Shelf|Ledger|EventObject|ListMultimap|CachingWallet|Dice|Semaphore).*");
     }
   }
 
@@ -136,9 +138,33 @@ record GeneratedUnit(
           "ListMultimap<String, Line>",
           "Lines.multimapOf($in)",
           "argument.get(\"all\")",
-          "argument.put(\"all\", new Line(7));"));
+          "argument.put(\"all\", new Line(7));"),
+      stateOf("Wallet", "new Wallet()", "argument.cents()", "argument.debit(10);"),
+      stateOf("CachingWallet", "new CachingWallet()", "argument.cents()", "argument.debit(10);"),
+      stateOf(
+          "AtomicBoolean",
+          "new AtomicBoolean()",
+          "argument.get() ? 20 : 10",
+          "argument.set(!argument.get());"),
+      stateOf(
+          "Dice",
+          "new Dice(new Random(1), new long[] {5})",
+          "argument.last()[0]",
+          "argument.last()[0] = argument.random().nextInt(1_000);"),
+      stateOf(
+          "Semaphore", "new Semaphore(5)", "argument.availablePermits()", "argument.acquire();"),
+      stateOf(
+          "ByteBuffer",
+          "ByteBuffer.allocate(8).putLong(0, 5)",
+          "argument.getLong(0)",
+          "argument.putLong(0, argument.getLong(0) + 7);"));
 
-  /** Links that the node has to follow, so that it leaves the changes of other threads alone. */
+  /** A holder without lines of its own. It stands for one line with the amount that its state gives. */
+  private static Holder stateOf(String type, String creation, String cents, String change) {
+    return new Holder(type, creation, "new ArrayList<>(List.of(new Line(" + cents + ")))", change);
+  }
+
+  /** Links that pass on all lines. */
   private static final List<String> PLAIN_LINKS = List.of(
       "$out = new ArrayList<>(); for (Line each : $in) $out.add(each);",
       "$out = new ArrayList<>(); $in.forEach($out::add);",
@@ -217,6 +243,17 @@ record GeneratedUnit(
           public void closeFirst() { entries.remove(0); }
           public void replace(List<T> next) { entries = next; }
         }
+        public static class Wallet {
+          private final java.util.concurrent.atomic.AtomicLong cents = new java.util.concurrent.atomic.AtomicLong(100);
+          public long cents() { return cents.get(); }
+          public synchronized void debit(long amount) { cents.addAndGet(-amount); }
+        }
+        public static class CachingWallet {
+          private transient long cents = 100;
+          public long cents() { return cents; }
+          public void debit(long amount) { cents -= amount; }
+        }
+        public record Dice(Random random, long[] last) {}
         public static void closeFirst(Ledger<?> ledger) { ledger.closeFirst(); }
         public static <T> void each(Iterable<T> all, Consumer<T> action) { for (T each : all) action.accept(each); }
         public static void dropFirst(Iterable<?> all) { Iterator<?> at = all.iterator(); at.next(); at.remove(); }
@@ -236,14 +273,15 @@ record GeneratedUnit(
       import jakarta.enterprise.context.ApplicationScoped;
       import jakarta.enterprise.event.*;
       import jakarta.inject.Inject;
+      import java.nio.ByteBuffer;
       import java.util.*;
       import java.util.concurrent.*;
+      import java.util.concurrent.atomic.*;
       import java.util.function.*;
       import java.util.logging.*;
       import java.util.stream.*;
       import org.tools.Tools;
-      import org.tools.Tools.Box;
-      import org.tools.Tools.Ledger;
+      import org.tools.Tools.*;
       """;
 
   private static final String MODEL = """
@@ -339,32 +377,14 @@ record GeneratedUnit(
     for (int left = random.nextInt(4); left > 0; left--) {
       links.add(pick(random, changes && random.nextInt(8) == 0 ? OTHER_LINKS : PLAIN_LINKS));
     }
-    boolean ofHolder = random.nextInt(3) == 0 && !holder.ownChanges().isEmpty();
+    boolean ofHolder = (random.nextInt(3) == 0 || !holder.creation().contains("$in"))
+        && !holder.ownChanges().isEmpty();
     String action = pick(random, !changes ? READS : ofHolder ? holder.ownChanges() : CHANGES);
     return new GeneratedUnit(seed, model, holder, links, action, changes);
   }
 
   private static <T> T pick(Random random, List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
-  }
-
-  /**
-   * Whether the unit changes an object of a library that other threads may use, which the node can only warn of. The
-   * tickets of a library count as the application's, because the unit calls their {@code next()}.
-   */
-  boolean changesSharedObjectOfLibrary() {
-    boolean ofLibrary = !model.startsWith("shop.");
-    if (holder.ownChanges().contains(action)) {
-      return holder.type().startsWith("Ledger") || (ofLibrary && holder.type().equals("Journal"));
-    }
-    return ofLibrary && holder.isThreadSafe();
-  }
-
-  /** The node resets the collection of a library through its methods, and a shelf cannot add. */
-  boolean emptiesShelfOfLibrary() {
-    return holder.ownChanges().contains(action)
-        && holder.type().equals("Shelf")
-        && !model.startsWith("shop.");
   }
 
   static String modelSource(String model) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
+import io.supervised.UnitAbortedException;
 import io.supervised.cdi.Application;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.feature.unit.UnitScope;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Compares each {@link GeneratedUnit} after a conflict with an undisturbed run, on a strict node. {@code -Dunits.programs}
+ * Compares each {@link GeneratedUnit} after a conflict with an undisturbed run, with default settings. It must have the
+ * same result, or fail without effect. {@code -Dunits.programs}
  * sets their number, and {@code -Dunits.seed} the first seed.
  */
 @Tag("slow")
@@ -51,6 +54,8 @@ public class GeneratedUnitsTest {
 
   private static URLClassLoader classes;
   private static Application application;
+
+  private final LogCapture log = new LogCapture();
 
   @SupervisedEntity
   public static class Account {
@@ -72,12 +77,8 @@ public class GeneratedUnitsTest {
     }
   }
 
-  private static Stream<GeneratedUnit> units() {
+  static Stream<GeneratedUnit> units() {
     return IntStream.range(FIRST, FIRST + PROGRAMS).mapToObj(GeneratedUnit::of);
-  }
-
-  static Stream<GeneratedUnit> changing() {
-    return units().filter(GeneratedUnit::changes);
   }
 
   static Stream<GeneratedUnit> reading() {
@@ -104,7 +105,7 @@ public class GeneratedUnitsTest {
         new URL[] {archive.toUri().toURL(), library.toUri().toURL()},
         GeneratedUnitsTest.class.getClassLoader());
     application =
-        WithFaultTolerance.start(true, classes, beans.stream().map(GeneratedUnitsTest::load));
+        WithFaultTolerance.start(false, classes, beans.stream().map(GeneratedUnitsTest::load));
   }
 
   private static void compile(Path folder, Path library, Map<String, String> sources)
@@ -133,48 +134,51 @@ public class GeneratedUnitsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("changing")
-  void a_conflict_changes_no_result_unnoticed(GeneratedUnit unit) {
+  @MethodSource("units")
+  void a_lost_participant_gives_the_undisturbed_result_or_no_effect(GeneratedUnit unit) {
     Run calm = new Run(unit, "calm");
     Object expected = calm.call();
     Run disturbed = new Run(unit, "disturbed");
-
     BEFORE_CONFLICT.set(new Thread());
-    if (unit.changesSharedObjectOfLibrary()) {
-      LogCapture log = new LogCapture();
-      try {
-        Throwable ofSecondChange = catchThrowable(disturbed::call);
-        assertThat(log.with("SUPV08623"))
-            .as("%s, which threw %s", unit, ofSecondChange)
-            .isNotEmpty();
-      } finally {
-        log.close();
-      }
-    } else if (unit.holder().isThreadSafe() || unit.emptiesShelfOfLibrary()) {
-      assertThat(catchThrowable(disturbed::call))
-          .as("%s", unit)
-          .hasMessageMatching(unit.holder().isThreadSafe() ? "SUPV086(11|19).*" : "SUPV08610.*");
+
+    try {
+      assertThat(List.of(disturbed.call(), disturbed.balance()))
+          .as("the result and the balance of %s", unit)
+          .containsExactly(expected, calm.balance());
+    } catch (UnitAbortedException aborted) {
+      assertThat(aborted).as("%s", unit).hasMessageContaining("parameter 2");
+      assertThat(unit.changes() || !unit.holder().isValue())
+          .as("%s has a reason for %s", unit, aborted)
+          .isTrue();
       assertThat(disturbed.balance()).isZero();
-    } else {
-      assertThat(List.of(disturbed.call(), disturbed.balance(), disturbed.digest()))
-          .as("the result, the balance and the argument of %s", unit)
-          .containsExactly(expected, calm.balance(), calm.digest());
     }
+
+    assertThat(disturbed.digest())
+        .as("the argument of %s has changed once", unit)
+        .isEqualTo(calm.digest());
     assertThat(BEFORE_CONFLICT).hasNullValue();
   }
 
   @ParameterizedTest
   @MethodSource("reading")
   void a_unit_that_only_reads_keeps_the_changes_of_another_thread(GeneratedUnit unit) {
-    Run calm = new Run(unit, "calm");
+    Run calm = new Run(unit, "before");
     calm.interfere();
-    Run disturbed = new Run(unit, "disturbed");
-
+    Run disturbed = new Run(unit, "beside");
     BEFORE_CONFLICT.set(new Thread(disturbed::interfere));
 
-    assertThat(List.of(disturbed.call(), disturbed.balance(), disturbed.digest()))
-        .as("the result, the balance and the argument of %s", unit)
-        .containsOnly(calm.digest());
+    Throwable failure = catchThrowable(disturbed::call);
+
+    assertThat(disturbed.digest()).as("the argument of %s", unit).isEqualTo(calm.digest());
+    assertThat(disturbed.balance())
+        .as("the balance of %s after %s", unit, failure)
+        .isEqualTo(failure instanceof UnitAbortedException ? 0L : calm.digest());
+  }
+
+  @AfterEach
+  void the_node_has_not_warned() {
+    log.close();
+    assertThat(log.with("SUPV086")).isEmpty();
   }
 
   /** A new argument and a new account for a unit. */

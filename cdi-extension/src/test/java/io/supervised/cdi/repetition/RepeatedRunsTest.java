@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.UnitAbortedException;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.repetition.RepeatingBeans.Account;
 import io.supervised.cdi.repetition.RepeatingBeans.Bank;
@@ -18,15 +19,16 @@ import io.supervised.cdi.repetition.RepeatingBeans.Veto;
 import io.supervised.engine.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -38,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A method runs again, after a conflict or by an interceptor, or leaves its thread. */
+/** A method runs again, after a conflict or by an interceptor. */
 @Tag("proves:units")
 class RepeatedRunsTest {
 
@@ -275,35 +277,37 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void a_repeated_attempt_sees_its_original_arguments_and_the_caller_sees_one_change() {
-    Order order = new Order();
-    Queue<Order> orders = new ArrayDeque<>(List.of(order));
-    withConflict(() -> bank.with(orders, queue -> {
-      Order next = queue.remove();
-      next.open -= next.lines.remove("book") - next.discounts[0]--;
-      other.add(next.open);
-    }));
-    assertBalances(0, 5);
-    assertThat(orders).isEmpty();
-    assertThat(order.discounts).containsExactly(1);
+  void a_retry_repeats_unchanged_values_of_any_size_and_objects_that_are_no_values() {
+    for (Object argument :
+        List.of(new Order(), new ArrayList<>(Collections.nCopies(5_000, 1)), new Random())) {
+      runs.set(0);
+      bank.retriedWith(argument, same -> body.accept(own));
+    }
+
+    assertBalances(-30, 30);
   }
 
   @Test
-  void an_argument_that_cannot_be_reset_fails_the_repetition() {
+  void a_retry_or_a_fallback_does_not_get_a_changed_value_or_a_cursor() {
+    Queue<Integer> amounts = new ArrayDeque<>(Collections.nCopies(5_000, 1));
     for (Runnable call : List.<Runnable>of(
-        () -> bank.with(List.of(1, 2).iterator(), amounts -> other.add(amounts.next())),
-        () -> bank.with(
-            new ConcurrentLinkedQueue<>(List.of(1, 2)), amounts -> other.add(amounts.remove())))) {
-      assertThatThrownBy(() -> withConflict(call)).hasMessageStartingWith("SUPV08610");
+        () -> bank.retriedWith(amounts, queue -> payAndFailOnce(queue.remove())),
+        () -> bank.retriedWith(List.of(1, 2).iterator(), cursor -> payAndFailOnce(cursor.next())),
+        () -> bank.payFirst(own, amounts))) {
+      runs.set(0);
+
+      assertThatThrownBy(call::run)
+          .isInstanceOf(UnitAbortedException.class)
+          .hasRootCauseMessage("no exchange rate");
     }
+
+    assertThat(amounts).hasSize(4_998);
     assertBalances(0, 0);
   }
 
-  @Test
-  void a_thread_safe_argument_is_reported_instead_of_reset() {
-    withConflict(() -> bank.with(runs, counter -> other.add(counter.incrementAndGet())));
-    assertThat(runs).hasValueGreaterThan(1);
-    assertThat(application.supervisor().hazards().problems().toString()).contains("SUPV08611");
+  private void payAndFailOnce(int cents) {
+    other.add(cents);
+    failOnce();
   }
 
   @ParameterizedTest
@@ -369,60 +373,58 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void a_thread_that_the_unit_starts_joins_it_and_is_refused_after_its_rollback() {
-    bank.payOnOtherThread(id, stub -> {});
-    AtomicReference<Account> leaked = new AtomicReference<>();
-    assertThatThrownBy(() -> bank.payOnOtherThread(id, stub -> {
-          leaked.set(stub);
-          failOnce();
-        }))
-        .hasMessage("no exchange rate");
-    assertThatThrownBy(CompletableFuture.runAsync(() -> leaked.get().add(1), threads)::join)
-        .hasMessageContaining("SUPV08230");
-    assertBalances(2, 0);
-  }
-
-  @Test
-  void a_participant_can_use_a_stub_of_a_unit_with_threads() {
-    other.add(0);
-
-    bank.payOnOtherThread(id, stub -> accounts.get("other " + id).pay(stub));
-
-    assertBalances(3, -1);
-  }
-
-  @Test
-  void a_parallel_stream_as_an_argument_is_reported() {
+  void a_parallel_stream_as_an_argument_is_refused() {
     bank.payAll(Stream.of(own));
-    assertThat(application.supervisor().hazards().problems().toString()).doesNotContain("payAll");
 
-    bank.payAll(Stream.of(own).parallel());
-
-    assertThat(application.supervisor().hazards().problems().toString())
-        .containsPattern("SUPV08603: [^,]*payAll");
+    assertThatThrownBy(() -> bank.payAll(Stream.of(own).parallel()))
+        .hasMessageStartingWith("SUPV08603");
+    bank.with(
+        Stream.of(1, 2).parallel(),
+        amounts -> other.add(amounts.mapToInt(cents -> cents).sum()));
+    assertBalances(1, 3);
   }
 
   @Test
-  void an_entity_that_passes_itself_to_a_unit_is_rolled_back_with_each_attempt() {
+  void an_entity_that_passes_itself_to_a_unit_is_rolled_back_if_that_fails() {
     body = account -> {
       account.add(100);
-      withConflict(() -> bank.transfer(account, account.notes, other));
-      assertThat(account.notes).containsExactly("paid");
-      withConflict(() -> bank.run(() -> {
-        account.cents--;
-        other.add(1);
-      }));
+      bank.transfer(account, account.notes, other);
       assertThatThrownBy(() -> bank.with(account, payer -> {
             payer.add(-50);
+            payer.notes.clear();
             other.refuse();
           }))
           .hasMessage("refused");
+      assertThat(account.notes).containsExactly("paid");
+      account.notes.add("declined");
+      bank.retriedWith(account, payer -> {
+        payer.add(-1);
+        failOnce();
+      });
     };
 
     own.alone();
 
-    assertBalances(89, 11);
+    assertBalances(89, 10);
     assertThat(own.reminders()).isOne();
+  }
+
+  @Test
+  void an_entity_cannot_commit_a_change_of_an_object_that_such_a_rollback_has_replaced() {
+    body = account -> {
+      List<String> notes = account.notes;
+      account.add(100);
+      assertThatThrownBy(() -> bank.with(notes, same -> {
+            same.add("paid");
+            other.refuse();
+          }))
+          .hasMessage("refused");
+      notes.add("declined");
+    };
+
+    assertThatThrownBy(own::alone).hasMessageStartingWith("SUPV08624");
+
+    assertBalances(0, 0);
   }
 
   @Test

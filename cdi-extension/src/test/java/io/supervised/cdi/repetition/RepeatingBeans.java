@@ -1,7 +1,6 @@
 package io.supervised.cdi.repetition;
 
 import static io.supervised.cdi.repetition.RepeatingBeans.body;
-import static io.supervised.cdi.repetition.RepeatingBeans.threads;
 
 import io.supervised.ChildContext;
 import io.supervised.Entities;
@@ -12,6 +11,7 @@ import io.supervised.Receive;
 import io.supervised.Scheduled;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
+import io.supervised.cdi.NamedCode;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -229,13 +229,9 @@ final class RepeatingBeans {
       body.accept(this);
     }
 
+    @ReadOnly
     public int fee() {
       return cents + 3;
-    }
-
-    public void pay(Account payee) {
-      cents--;
-      payee.add(1);
     }
 
     void instead() {
@@ -251,8 +247,15 @@ final class RepeatingBeans {
 
   @ApplicationScoped
   static class Bank {
-    @UnitOfWork
+    @Inject
+    Bank self;
+
     public void run(Runnable work) {
+      NamedCode.pass(work, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable work) {
       work.run();
     }
 
@@ -327,11 +330,20 @@ final class RepeatingBeans {
     }
 
     @UnitOfWork
-    public void payOnOtherThread(String payee, Consumer<Account> then) {
-      Account stub = accounts.get(payee);
-      stub.add(1);
-      CompletableFuture.runAsync(() -> stub.add(1), threads).join();
-      then.accept(stub);
+    @Retry(jitter = 0)
+    public <T> void retriedWith(T argument, Consumer<T> work) {
+      work.accept(argument);
+    }
+
+    @UnitOfWork
+    @Fallback(fallbackMethod = "payRest")
+    public void payFirst(Account own, Queue<Integer> amounts) {
+      own.add(amounts.remove());
+      body.accept(own);
+    }
+
+    void payRest(Account own, Queue<Integer> amounts) {
+      amounts.forEach(own::add);
     }
 
     @UnitOfWork

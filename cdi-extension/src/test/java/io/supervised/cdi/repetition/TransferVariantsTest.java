@@ -3,6 +3,7 @@ package io.supervised.cdi.repetition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.supervised.UnitAbortedException;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.repetition.TransferVariant.Change;
 import io.supervised.engine.child.unit.UnitConflictException;
@@ -141,7 +142,12 @@ public class TransferVariantsTest {
                   caller)::join);
 
       assertThat(PENDING).hasValue(Disturbance.NONE);
-      if (succeeds(changes, disturbance)) {
+      if (isRepeatedWithChangedArgument(variant, disturbance)) {
+        assertThat(failure)
+            .cause()
+            .isInstanceOf(UnitAbortedException.class)
+            .hasMessageContaining("parameter 3 (Queue");
+      } else if (succeeds(changes, disturbance)) {
         assertThat(failure).as("after %s", disturbance).isNull();
         moved += changes.contains(Change.SAME_ID_TWICE) ? 0 : 10;
       } else {
@@ -152,6 +158,15 @@ public class TransferVariantsTest {
           .as("after %s", disturbance)
           .containsExactly(-moved, moved);
     }
+  }
+
+  /** An entity gets copies. */
+  private static boolean isRepeatedWithChangedArgument(
+      TransferVariant variant, Disturbance disturbance) {
+    return !variant.byEntity()
+        && variant.changes().contains(Change.MUTABLE_ARGUMENT)
+        && disturbance != Disturbance.NONE
+        && succeeds(variant.changes(), disturbance);
   }
 
   /** An exception that the method catches reaches no interceptor. */

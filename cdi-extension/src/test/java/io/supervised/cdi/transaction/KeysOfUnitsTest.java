@@ -11,6 +11,7 @@ import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.NamedCode;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -98,8 +99,15 @@ class KeysOfUnitsTest {
 
   @ApplicationScoped
   static class Units {
-    @UnitOfWork
+    @Inject
+    Units self;
+
     public void run(Runnable body) {
+      NamedCode.pass(body, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable body) {
       body.run();
     }
   }

@@ -9,9 +9,11 @@ import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.NamedCode;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -45,8 +47,15 @@ class LookupLimitsTest {
 
   @ApplicationScoped
   static class Desk {
-    @UnitOfWork
+    @Inject
+    Desk self;
+
     public void run(Runnable body) {
+      NamedCode.pass(body, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable body) {
       body.run();
     }
   }

@@ -3,13 +3,13 @@ package io.supervised.cdi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.AcceptUnsafe;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.NamedCode;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.testing.TestPorts;
@@ -81,9 +81,15 @@ class OptimisticReadsTest {
 
   @ApplicationScoped
   static class Units {
-    @UnitOfWork
-    @AcceptUnsafe("SUPV08611") // the tests record their attempts
+    @Inject
+    Units self;
+
     public void run(Runnable body) {
+      NamedCode.pass(body, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable body) {
       body.run();
     }
   }

@@ -16,6 +16,7 @@ import io.supervised.StateUnavailableException;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.NamedCode;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.Durable;
@@ -121,8 +122,15 @@ class ReadsInUnitsTest {
     @Durable
     Event<Booked> booked;
 
-    @UnitOfWork
+    @Inject
+    Bank self;
+
     public void run(Runnable body) {
+      NamedCode.pass(body, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable body) {
       body.run();
     }
 

@@ -16,6 +16,7 @@ import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.NamedCode;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.child.ledger.UnitId;
@@ -148,8 +149,15 @@ class UnitProgressTest {
 
   @ApplicationScoped
   static class Units {
-    @UnitOfWork
+    @Inject
+    Units self;
+
     public void run(Runnable body) {
+      NamedCode.pass(body, self::repeat);
+    }
+
+    @UnitOfWork
+    public void repeat(Runnable body) {
       body.run();
     }
   }

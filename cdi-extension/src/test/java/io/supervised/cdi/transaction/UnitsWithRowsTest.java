@@ -16,9 +16,12 @@ import io.supervised.NotExecutedException;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
 import io.supervised.TransactionalState;
+import io.supervised.UnitAbortedException;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.unit.UnitConflictException;
+import io.supervised.engine.feature.unit.UnitScope;
 import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
@@ -43,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -177,6 +181,25 @@ class UnitsWithRowsTest {
     void run(Runnable work) {
       work.run();
     }
+
+    /** Its first run ends with a conflict. */
+    @UnitOfWork
+    void pay(String id) throws SQLException {
+      ROWS.execute("INSERT INTO payment VALUES (?)", id);
+      wallet(id).add(1);
+      if (FAILED.add(id)) {
+        throw UnitScope.current().failed(new UnitConflictException("forced"));
+      }
+    }
+
+    @UnitOfWork
+    @Transactional(Transactional.TxType.NOT_SUPPORTED)
+    void payWithoutRows(String id) {
+      wallet(id).add(1);
+      if (FAILED.add(id)) {
+        throw UnitScope.current().failed(new UnitConflictException("forced"));
+      }
+    }
   }
 
   /** The container refuses it unless its interceptors can be passivated. */
@@ -281,6 +304,27 @@ class UnitsWithRowsTest {
     assertThat(node.unitCounts().orElseThrow().conflicts()).isGreaterThan(conflicts);
     assertThat(command(node, 0, "explain", "invoice/contended", "--json")).contains("\"failed\":0");
     assertPayments("contended", 1);
+  }
+
+  @Test
+  void a_unit_is_not_repeated_in_a_transaction_that_would_keep_the_rows_of_both_attempts()
+      throws Exception {
+    Bank bank = application.get(Bank.class);
+    MANAGER.begin();
+    try {
+      assertThat(catchThrowable(() -> bank.pay("twice")))
+          .isInstanceOf(UnitAbortedException.class)
+          .hasMessageContaining("transaction");
+      assertThat(ROWS.execute("SELECT COUNT(*) FROM payment WHERE invoice = ?", "twice"))
+          .isOne();
+      bank.pay("twice");
+      bank.payWithoutRows("apart");
+    } finally {
+      MANAGER.rollback();
+    }
+
+    assertThat(List.of(wallet("twice").add(0), wallet("apart").add(0))).containsOnly(1);
+    assertThat(Stream.of("twice", "apart")).allMatch(node.entities(Wallet.class)::delete);
   }
 
   /** Runs a transfer whose participant can no longer start once it has voted. */

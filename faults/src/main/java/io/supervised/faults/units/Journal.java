@@ -69,6 +69,12 @@ class Journal {
     return perform(item, steps, rejects);
   }
 
+  /** The same in a unit that runs once. */
+  @UnitOfWork(repeat = false)
+  List<List<Long>> coordinateOnce(long item, List<Step> steps, boolean rejects) {
+    return perform(item, steps, rejects);
+  }
+
   /** Performs the first step, and has the entity of the next one continue. Returns what each step has seen. */
   List<List<Long>> perform(long item, List<Step> steps, boolean rejects) {
     List<List<Long>> seen = new ArrayList<>();

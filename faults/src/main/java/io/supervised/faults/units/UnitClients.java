@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.Entities;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.UnitAbortedException;
 import io.supervised.faults.app.AppCommands;
 import io.supervised.faults.units.Transaction.Step;
 import jakarta.inject.Inject;
@@ -81,6 +82,7 @@ class UnitClients implements AppCommands {
     private final String prefix;
     private final boolean units;
     private final AtomicLong ids;
+    private final AtomicLong turns = new AtomicLong();
     private final Semaphore successes = new Semaphore(0);
     private final List<Thread> clients = new ArrayList<>();
 
@@ -156,7 +158,10 @@ class UnitClients implements AppCommands {
             default -> useLists(random);
           }
           successes.release();
-        } catch (NotExecutedException | OutcomeUnknownException | Journal.Rejected expected) {
+        } catch (NotExecutedException
+            | UnitAbortedException
+            | OutcomeUnknownException
+            | Journal.Rejected expected) {
           // The history has a failure if it is certain, and the total must hold in any case.
         } catch (RuntimeException unexpected) {
           if (leaving) {
@@ -169,8 +174,16 @@ class UnitClients implements AppCommands {
       }
     }
 
+    /** Every other unit runs once. */
+    @SuppressWarnings("unchecked") // it is the result of the work
     private <T> T inUnit(Supplier<T> work) {
-      return units ? teller.atomically(work) : work.get();
+      if (!units) {
+        return work.get();
+      } else if (turns.incrementAndGet() % 2 == 0) {
+        return teller.once(work);
+      }
+      Teller.WORK.set(work);
+      return (T) teller.repeatedly();
     }
 
     private void transfer(Random random) {
@@ -204,7 +217,7 @@ class UnitClients implements AppCommands {
       write(UnitHistory.begin(id, steps));
       try {
         write(UnitHistory.succeeded(id, perform(id, steps, rejects, random.nextInt(3))));
-      } catch (NotExecutedException | Journal.Rejected failed) {
+      } catch (NotExecutedException | UnitAbortedException | Journal.Rejected failed) {
         write(UnitHistory.failed(id));
         throw failed;
       }
@@ -215,7 +228,9 @@ class UnitClients implements AppCommands {
       if (steps.size() == 1) {
         return oneByOne(id, steps, rejects);
       } else if (units && way == 0) {
-        return first.coordinate(id, steps, rejects);
+        return id % 2 == 0
+            ? first.coordinate(id, steps, rejects)
+            : first.coordinateOnce(id, steps, rejects);
       } else if (units && way == 1) {
         return inUnit(() -> first.perform(id, steps, rejects));
       }

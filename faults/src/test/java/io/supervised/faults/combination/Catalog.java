@@ -49,6 +49,7 @@ import io.supervised.faults.combination.feature.Rows;
 import io.supervised.faults.combination.feature.SelfDeletions;
 import io.supervised.faults.combination.feature.Totals;
 import io.supervised.faults.combination.feature.UniqueValues;
+import io.supervised.faults.combination.feature.WaitingUnits;
 import io.supervised.faults.combination.feature.Watches;
 import io.supervised.faults.combination.feature.WorkflowRuns;
 import io.supervised.faults.combination.run.Disturbance;
@@ -118,6 +119,7 @@ final class Catalog {
         new SelfDeletions(),
         new Totals(),
         new UniqueValues(),
+        new WaitingUnits(),
         new Watches(),
         new WorkflowRuns());
   }

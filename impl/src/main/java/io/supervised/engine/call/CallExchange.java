@@ -223,6 +223,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       onRefused(from, refused);
     } else if (frame instanceof CallFrame.Abandoned abandoned) {
       streams.abandoned(abandoned.id());
+    } else if (frame instanceof CallFrame.ChangesOthers report) {
+      streams.changesOthers(report.id());
     } else if (frame instanceof CallFrame.Leaving) {
       outgoing.onNodeLeft(from);
       session.send(new CallFrame.LeavingNoted());
@@ -342,6 +344,11 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     @Override
     public void threw(Throwable thrown) {
       send(new CallFrame.Threw(id, CallFrame.Bytes.of(codec.encodeThrown(thrown))));
+    }
+
+    @Override
+    public void changesOthers() {
+      send(new CallFrame.ChangesOthers(id));
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.member.NodeId;
@@ -30,6 +30,15 @@ record CallOutcomes(Codec codec, ChildLocations cluster) {
   private static Outcome failure(Supplier<Throwable> exception) {
     return () -> {
       throw exception.get();
+    };
+  }
+
+  /** The outcome of a read-only method that may have changed another child, which is an effect of the calling method. */
+  static Outcome changingOthers(Outcome outcome) {
+    return () -> {
+      OutsideEffects.recordOperation();
+      OutsideEffects.recordUnkeyedOperation();
+      return outcome.get();
     };
   }
 
@@ -104,8 +113,9 @@ record CallOutcomes(Codec codec, ChildLocations cluster) {
       case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
       case GIVEN_UP -> CallLog.LOG.givenUp(child, detail);
       case CONFLICT ->
-        new UnitConflictException(
-            detail.equals(IncomingCalls.FROM_MAILBOX) ? ChildLog.LOG.heldByUnit(child) : detail);
+        detail.equals(IncomingCalls.FROM_MAILBOX)
+            ? UnitConflictException.held(child)
+            : new UnitConflictException(detail);
       case CYCLE -> deadlock(call, detail);
       case WRONG_TYPE -> CallLog.LOG.wrongType(child, detail);
       case UNREADABLE -> CallLog.LOG.unreadable(child, node, detail);

@@ -3,6 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.ByReference;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
+import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.Declarations;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param returnsStage whether it returns a stage or a {@code Uni}, so that the caller does not block
  * @param receives whether it takes messages
  * @param byReference whether local calls pass values without copying them
+ * @param readOnly whether it has {@link ReadOnly}
  * @param keyParameter the index of its idempotency key, or {@link KeyParameters#NONE}
  */
 public record CallPlan(
@@ -38,18 +40,37 @@ public record CallPlan(
     boolean returnsStage,
     boolean receives,
     boolean byReference,
+    boolean readOnly,
     int keyParameter) {
 
   /** The plan of a reliable message, whose receiver chooses the method. */
   static CallPlan ofMessage(long type) {
     return new CallPlan(
-        type, BeanMethods.MESSAGE, "@Receive", null, false, true, true, false, KeyParameters.NONE);
+        type,
+        BeanMethods.MESSAGE,
+        "@Receive",
+        null,
+        false,
+        true,
+        true,
+        false,
+        false,
+        KeyParameters.NONE);
   }
 
   /** The plan of a {@link io.supervised.engine.child.mailbox.Callee#request}, whose only argument is its text. */
   public static CallPlan ofPartRequest(String name) {
     return new CallPlan(
-        0, BeanMethods.PART_REQUEST, name, null, false, true, false, true, KeyParameters.NONE);
+        0,
+        BeanMethods.PART_REQUEST,
+        name,
+        null,
+        false,
+        true,
+        false,
+        true,
+        false,
+        KeyParameters.NONE);
   }
 
   /**
@@ -57,7 +78,7 @@ public record CallPlan(
    */
   CallPlan copying() {
     return new CallPlan(
-        type, key, name, deadline, oneWay, returnsStage, receives, false, keyParameter);
+        type, key, name, deadline, oneWay, returnsStage, receives, false, readOnly, keyParameter);
   }
 
   /**
@@ -84,6 +105,7 @@ public record CallPlan(
                 && result.isAssignableFrom(CompletableFuture.class)),
         declared.onMethod(Receive.class).isPresent(),
         declared.onMethodOrType(ByReference.class).isPresent(),
+        declared.onMethod(ReadOnly.class).isPresent(),
         KeyParameters.indexIn(declared));
   }
 

@@ -5,6 +5,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.RecordedCall;
+import io.supervised.engine.call.frame.CallFrame;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.call.monitor.BlockingGuard;
@@ -16,6 +17,7 @@ import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.commit.OutsideEffects.Attempt;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.core.member.NodeId;
+import io.supervised.spi.Coordination;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +94,7 @@ public record CallRouter(
       throws Throwable {
     OutgoingCall request = request(child, plan(type, method), arguments, within);
     if (request.plan().oneWay()) {
-      cast(request, type, method);
+      cast(request, type);
       return null;
     }
     return request.plan().returnsStage()
@@ -125,7 +127,7 @@ public record CallRouter(
       throw CallLog.LOG.interrupted(child);
     }
     CallTimer timer = CallTimer.begin();
-    Attempt attempt = begin(request, type, method);
+    Attempt attempt = begin(request, type);
     Throwable failure = null;
     try {
       return sender.call(request);
@@ -155,15 +157,18 @@ public record CallRouter(
         || thrown.getClass().getName().equals("jakarta.ejb.ConcurrentAccessTimeoutException");
   }
 
-  private Attempt begin(OutgoingCall request, Class<?> type, Method method) {
-    return LocalCallContext.isInternal(request.child())
-            || (OutsideEffects.areRecorded() && defersCommit())
+  private Attempt begin(OutgoingCall request, Class<?> type) {
+    boolean recorded = OutsideEffects.areRecorded();
+    return LocalCallContext.isInternal(request.child()) || (recorded && sender.defersCommit())
         ? Attempt.IGNORED
-        : OutsideEffects.beginCall(type, method);
+        : OutsideEffects.beginCall(recorded && !isHarmless(request, type));
   }
 
-  private boolean defersCommit() {
-    return sender.defersCommit();
+  /** A read-only method reports it if it changes another child, unless it runs on a node of an earlier format level. */
+  private boolean isHarmless(OutgoingCall request, Class<?> type) {
+    return type.isAnnotationPresent(Coordination.class)
+        || (request.plan().readOnly()
+            && sender.local().cluster().formats().allows(CallFrame.ChangesOthers.LEVEL));
   }
 
   private void recordCompletion(
@@ -197,7 +202,7 @@ public record CallRouter(
         ? Runnable::run
         : sender.local().propagation().currentModule();
     CallTimer timer = CallTimer.begin();
-    Attempt attempt = begin(request, type, method);
+    Attempt attempt = begin(request, type);
     PendingCall call;
     try {
       call = sender.start(request, false);
@@ -233,11 +238,11 @@ public record CallRouter(
   }
 
   /** Makes a one-way call; a failure is logged. */
-  void cast(OutgoingCall request, Class<?> type, Method method) {
+  void cast(OutgoingCall request, Class<?> type) {
     String child = request.child();
     boolean unlimited = request.within() == null && request.plan().deadline() == null;
     PendingCall call = sender.start(request, unlimited);
-    begin(request, type, method).mayHaveRun(() -> sender.hasKey(request));
+    begin(request, type).mayHaveRun(() -> sender.hasKey(request));
     var _ = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }
 

@@ -140,7 +140,7 @@ public final class CallSender {
         !plan.returnsStage() && local.propagation().needsCallerThread() ? new CallerThread() : null;
     PendingCall call = prepare(request, chain, thread);
     outgoing.add(call);
-    DeadlockDetector.Wait wait = deadlocks.begin(call, joined == null ? null : joined.id());
+    DeadlockDetector.Wait wait = deadlocks.begin(call, joined);
     try {
       return await(call);
     } finally {

@@ -83,6 +83,14 @@ final class CallStreams {
     return outbox == null ? null : outbox.find(id);
   }
 
+  /** Records that the read-only method of a call may change another child. */
+  void changesOthers(CallId id) {
+    PendingCall call = find(id);
+    if (call != null) {
+      call.changesOthers = true;
+    }
+  }
+
   /** Whether a call must stay behind an earlier one, which the same code may have made. */
   boolean isOrdered(CallId id) {
     CallOutbox outbox = outboxes.get(id.stream());
@@ -192,6 +200,11 @@ final class CallStreams {
     @Override
     public void threw(Throwable thrown) {
       streams.answered(id, call -> streams.outcomes.threwHere(call.child(), call.plan(), thrown));
+    }
+
+    @Override
+    public void changesOthers() {
+      streams.changesOthers(id);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.supervised.engine.call;
 import io.supervised.Child;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.stub.AsyncTypes;
-import io.supervised.engine.base.stub.CallGuard;
 import io.supervised.engine.base.stub.RecordedCall;
 import io.supervised.engine.base.stub.RecordedQuery;
 import io.supervised.engine.base.stub.Recorder;
@@ -41,7 +40,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   private final RouterProvider routers;
   private final @Nullable Duration within;
   private final CallHeaders headers;
-  private final @Nullable CallGuard guard;
+
   private volatile @Nullable Receivers receivers;
 
   private interface Step<V extends @Nullable Object> {
@@ -83,7 +82,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
    * @param localName the name within that supervisor
    */
   public ChildReference(StubClass<T> type, String name, String localName, RouterProvider routers) {
-    this(type, name, localName, routers, null, CallHeaders.NONE, null);
+    this(type, name, localName, routers, null, CallHeaders.NONE);
   }
 
   private ChildReference(
@@ -92,9 +91,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
       String localName,
       RouterProvider routers,
       @Nullable Duration within,
-      CallHeaders headers,
-      @Nullable CallGuard guard) {
-    this.guard = guard;
+      CallHeaders headers) {
     this.headers = headers;
     this.type = type;
     this.name = name;
@@ -151,7 +148,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     RecordedQuery query = Recorder.recordQuery(type, call);
     RecordedCall recorded = query.call();
     CallRouter router = router(recorded.method());
-    Object result = guarded(
+    Object result = unchecked(
         () -> !query.ignoresResult() && router.plan(type(), recorded.method()).returnsStage()
             ? router.invoke(name, type(), recorded.method(), recorded.args(), within)
             : router.call(name, type(), recorded.method(), recorded.args(), within));
@@ -174,7 +171,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @Override
   public <X extends Exception> void run(Command<? super T, X> call) throws X {
     RecordedCall recorded = Recorder.record(type, call::on);
-    Object _ = guarded(() ->
+    Object _ = unchecked(() ->
         router(recorded.method()).call(name, type(), recorded.method(), recorded.args(), within));
   }
 
@@ -187,8 +184,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     CallPlan plan = router.plan(type(), recorded.method());
     UnaryOperator<@Nullable Object> mapping =
         value -> query.ignoresResult() ? query.ownValue() : value;
-    CompletableFuture<@Nullable Object> result = guarded(() -> router.callAsync(
-        router.request(name, plan, recorded.args(), within), type(), recorded.method(), mapping));
+    CompletableFuture<@Nullable Object> result = router.callAsync(
+        router.request(name, plan, recorded.args(), within), type(), recorded.method(), mapping);
     if (!query.ignoresResult() && plan.returnsStage()) {
       // The result is the stage itself, or a Uni of this one call.
       return CompletableFuture.completedStage(
@@ -204,11 +201,11 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     Method method = recorded.method();
     CallRouter router = router(method);
     UnaryOperator<@Nullable Object> dropping = value -> null;
-    CompletionStage<?> ended = guarded(() -> router.callAsync(
+    CompletionStage<?> ended = router.callAsync(
         router.request(name, router.plan(type(), method), recorded.args(), within),
         type(),
         method,
-        dropping));
+        dropping);
     return (CompletionStage<Void>) ended;
   }
 
@@ -283,7 +280,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     if (deadline.isNegative() || deadline.isZero()) {
       throw CallLog.LOG.deadlineNotPositive(deadline);
     }
-    return new ChildReference<>(type, name, localName, routers, deadline, headers, guard);
+    return new ChildReference<>(type, name, localName, routers, deadline, headers);
   }
 
   @Override
@@ -297,25 +294,11 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   private Child<T> with(CallHeaders others) {
-    return new ChildReference<>(type, name, localName, routers, within, others, guard);
-  }
-
-  /** Returns a reference whose calls pass through a guard. Its copies and its serial form have none. */
-  public Child<T> guardedBy(CallGuard around) {
-    return new ChildReference<>(type, name, localName, routers, within, headers, around);
-  }
-
-  /** Also throws checked exceptions unchanged. */
-  private <V extends @Nullable Object> V guarded(Step<V> call) {
-    return guard == null ? unchecked(call) : guard.around(name, () -> unchecked(call));
+    return new ChildReference<>(type, name, localName, routers, within, others);
   }
 
   private void cast(CallRouter router, Method method, @Nullable Object[] arguments) {
-    guarded(() -> {
-      router.cast(
-          router.request(name, router.plan(type(), method), arguments, within), type(), method);
-      return true;
-    });
+    router.cast(router.request(name, router.plan(type(), method), arguments, within), type());
   }
 
   private CallRouter router(@Nullable Method method) {
@@ -373,10 +356,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
-      return guard == null ? route(method, arguments) : guarded(() -> route(method, arguments));
-    }
 
-    private @Nullable Object route(Method method, @Nullable Object[] arguments) throws Throwable {
       return router(method).invoke(name, type(), method, arguments, within);
     }
 

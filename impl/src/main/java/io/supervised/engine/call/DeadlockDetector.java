@@ -5,9 +5,11 @@ import io.supervised.engine.call.PendingCall.Transmission;
 import io.supervised.engine.call.frame.CallFrame.Deadlocked;
 import io.supervised.engine.call.frame.CallFrame.Detection;
 import io.supervised.engine.call.frame.CallFrame.GiveWay;
+import io.supervised.engine.call.frame.CallFrame.HolderProbe;
 import io.supervised.engine.call.frame.CallFrame.Probe;
 import io.supervised.engine.call.frame.CallFrame.UnitProbe;
 import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.mailbox.Reservation;
 import io.supervised.engine.core.member.NodeId;
@@ -27,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cycle through an entity that a unit of work holds is left to the probes of that unit. They extend the rule that
  * a unit waits only for younger ones to the calls and activations in between: a unit whose probe reaches its own lock or
- * that of an older unit is rolled back and repeated. Each cycle has such a unit, so no probe needs to find the thread
- * that holds a lock.
+ * that of an older unit is rolled back and repeated. A unit that runs once waits for older ones instead, so its
+ * probe continues with their calls, and it is rolled back only if the probe returns. No entity knows where its holder
+ * waits, so that step asks all members.
  */
 final class DeadlockDetector {
 
@@ -71,10 +74,10 @@ final class DeadlockDetector {
     private final long since = local.now();
     private final PendingCall call;
     private final List<Object> runs;
-    private final @Nullable UnitId unit;
+    private final @Nullable JoinedCall unit;
     private long nextProbe = FIRST_PROBE_NANOS;
 
-    private Wait(PendingCall call, List<Object> runs, @Nullable UnitId unit) {
+    private Wait(PendingCall call, List<Object> runs, @Nullable JoinedCall unit) {
       this.unit = unit;
       this.call = call;
       this.runs = runs;
@@ -102,8 +105,11 @@ final class DeadlockDetector {
   /** The entity at which a run has lost a conflict, and for which it waits by repeating its unit. */
   private record Conflict(String child, long expiry) {}
 
+  /** The unit that has sent a probe. */
+  private record Prober(UnitId id, boolean waits) {}
+
   /** Registers that the code on this thread waits for a call, until the returned wait is ended. */
-  Wait begin(PendingCall call, @Nullable UnitId unit) {
+  Wait begin(PendingCall call, @Nullable JoinedCall unit) {
     Wait wait = new Wait(call, local.chains().runs(), unit);
     for (Object run : wait.runs) {
       waits.put(run, wait);
@@ -132,21 +138,22 @@ final class DeadlockDetector {
         if (!wait.runs.isEmpty()) {
           follow(wait.call, start, null);
         }
-        if (wait.unit != null) {
-          follow(wait.call, start, wait.unit);
+        // A waiting unit that has no lock yet would free nothing by giving way.
+        if (wait.unit != null && !(wait.unit.waits() && wait.unit.opens())) {
+          follow(wait.call, start, new Prober(wait.unit.id(), wait.unit.waits()));
         }
       }
     }
   }
 
-  private void follow(PendingCall call, Probe last, @Nullable UnitId unit) {
+  private void follow(PendingCall call, Probe last, @Nullable Prober unit) {
     if (!call.outcome().isDone()) {
       follow(call.child(), call.transmission(), last, unit);
     }
   }
 
   private void follow(
-      String child, @Nullable Transmission sent, Probe last, @Nullable UnitId unit) {
+      String child, @Nullable Transmission sent, Probe last, @Nullable Prober unit) {
     NodeId host = sent == null ? streams.hostOf(child) : sent.host();
     if (host == null || last.path().contains(child)) {
       return;
@@ -155,7 +162,11 @@ final class DeadlockDetector {
     path.add(child);
     Probe probe =
         new Probe(last.origin(), last.number(), path, sent == null ? CallId.NONE : sent.id());
-    send(host, unit == null ? probe : new UnitProbe(probe, unit, streams.isOrdered(probe.call())));
+    send(
+        host,
+        unit == null
+            ? probe
+            : new UnitProbe(probe, unit.id(), streams.isOrdered(probe.call()), unit.waits()));
   }
 
   private void send(NodeId to, Detection frame) {
@@ -170,7 +181,13 @@ final class DeadlockDetector {
     if (frame instanceof Probe probe) {
       onProbe(from, probe);
     } else if (frame instanceof UnitProbe ofUnit) {
-      onUnitProbe(from, ofUnit.probe(), ofUnit.unit(), ofUnit.ordered());
+      onUnitProbe(
+          from, ofUnit.probe(), new Prober(ofUnit.unit(), ofUnit.waits()), ofUnit.ordered());
+    } else if (frame instanceof HolderProbe ofHolder) {
+      waits.values().stream()
+          .filter(wait -> wait.unit != null && wait.unit.id().equals(ofHolder.holder()))
+          .distinct()
+          .forEach(wait -> follow(wait.call, ofHolder.probe(), new Prober(ofHolder.unit(), true)));
     } else if (frame instanceof Deadlocked deadlocked) {
       incoming.onDeadlocked(from, deadlocked.call(), deadlocked.cycle());
     } else if (frame instanceof GiveWay answer) {
@@ -197,10 +214,20 @@ final class DeadlockDetector {
     }
   }
 
-  private void onUnitProbe(NodeId caller, Probe probe, UnitId unit, boolean ordered) {
+  private void onUnitProbe(NodeId caller, Probe probe, Prober unit, boolean ordered) {
     List<String> path = probe.path();
     Blocker blocker = incoming.blockerOf(caller, probe.call(), path.get(path.size() - 1));
     Reservation holder = blocker == null ? null : blocker.unit();
+    Reservation.Conflict meeting =
+        holder == null ? null : holder.conflictOf(unit.id(), unit.waits());
+    if (holder != null && unit.waits() && meeting != Reservation.Conflict.GIVE_WAY) {
+      // A younger holder finds the cycle itself, and only one unit must give way.
+      if (meeting == Reservation.Conflict.WAIT_AND_PROBE) {
+        HolderProbe question = new HolderProbe(probe, unit.id(), holder.holder());
+        local.cluster().members().forEach(member -> send(member, question));
+      }
+      return;
+    }
     // A joined call that runs has its own probes, and a mailbox has already compared the ages of
     // one that waits.
     boolean isOwnCall = path.size() == 1 && !probe.call().equals(CallId.NONE);
@@ -209,9 +236,8 @@ final class DeadlockDetector {
     }
     Wait next = waits.get(blocker.run());
     Conflict conflict = conflicts.get(blocker.run());
-    if (holder != null && holder.refuses().test(unit)) {
-      if (incoming.letOvertake(caller, probe.call(), ordered)
-          || !holder.keepsTurn().test(unit)) {
+    if (holder != null && meeting == Reservation.Conflict.GIVE_WAY) {
+      if (incoming.letOvertake(caller, probe.call(), ordered) || !holder.keepsTurnOf(unit.id())) {
         send(probe.origin(), new GiveWay(probe.number(), path));
       } else {
         incoming.onDeadlocked(caller, probe.call(), describe(path));

@@ -25,6 +25,7 @@ final class DirectCall implements Delivery {
   private final List<String> context;
   private final LocalCallContext local;
   private @Nullable Outcome outcome;
+  private boolean changesOthers;
 
   /** Captures the context of this thread, and copies the arguments. */
   DirectCall(
@@ -84,6 +85,11 @@ final class DirectCall implements Delivery {
   }
 
   @Override
+  public void reportChangeOfOthers() {
+    changesOthers = true;
+  }
+
+  @Override
   public void refuse(Refusal reason) {
     // the caller sees from the missing outcome that the call did not run
   }
@@ -91,6 +97,6 @@ final class DirectCall implements Delivery {
   /** The outcome; null if the call has not run. */
   @Nullable
   Outcome outcome() {
-    return outcome;
+    return changesOthers && outcome != null ? CallOutcomes.changingOthers(outcome) : outcome;
   }
 }

@@ -237,6 +237,11 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   }
 
   @Override
+  public void reportChangeOfOthers() {
+    replyTo.changesOthers();
+  }
+
+  @Override
   public boolean isAnswered() {
     return state.get() == State.ANSWERED;
   }

@@ -62,8 +62,11 @@ final class PendingCall implements Admission.Outgoing {
   /** The age from which it expires unless a host has it. Set before it is sent. */
   long maxUnsentNanos = Long.MAX_VALUE;
 
-  /** Whether its unit of work is repeated if the call is refused as deadlocked. */
+  /** Whether its unit of work is rolled back if the call is refused as deadlocked. */
   volatile boolean givesWay;
+
+  /** Whether its read-only method has reported that it may change another child. */
+  volatile boolean changesOthers;
 
   /** The incarnation of this node that has sent a call, the host that it went to, and the id that it was sent with. */
   record Transmission(NodeId sender, NodeId host, CallId id) {}
@@ -313,7 +316,8 @@ final class PendingCall implements Admission.Outgoing {
     }
   }
 
-  void complete(Outcome result) {
+  void complete(Outcome reply) {
+    Outcome result = changesOthers ? CallOutcomes.changingOthers(reply) : reply;
     outcome.complete(repeated ? () -> afterRepeat(result) : result);
     if (callerThread != null) {
       callerThread.markAnswered();

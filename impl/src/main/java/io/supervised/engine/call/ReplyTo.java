@@ -13,6 +13,9 @@ interface ReplyTo {
   /** The call has started, but the node does not wait for it to complete. */
   void abandoned();
 
+  /** The read-only method may change another child. The reply follows. */
+  void changesOthers();
+
   /** The call did not run. */
   void refused(RefusalReason reason, String detail);
 

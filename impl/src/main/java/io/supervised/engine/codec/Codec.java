@@ -237,11 +237,14 @@ public final class Codec {
     return values.clone();
   }
 
+  /** Whether a value is known to be deeply immutable. */
+  public boolean isImmutable(@Nullable Object value) {
+    return immutability.isImmutable(value, SizeEstimate.IGNORED);
+  }
+
   /** Isolates a single value in the same way. */
   public @Nullable Object isolate(@Nullable Object value, String label) {
-    return immutability.isImmutable(value, SizeEstimate.IGNORED)
-        ? value
-        : isolateAll(new @Nullable Object[] {value}, label)[0];
+    return isImmutable(value) ? value : isolateAll(new @Nullable Object[] {value}, label)[0];
   }
 
   /** Prepares a value of a local call that is not copied: only the instance of a child is replaced, by its stub. */

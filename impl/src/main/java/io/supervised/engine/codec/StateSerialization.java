@@ -45,6 +45,11 @@ public record StateSerialization(Codec codec) {
     return SignatureClosure.of(List.of(bean));
   }
 
+  /** The objects to which an object refers, including the elements of a collection. */
+  public static List<@Nullable Object> partsOf(Object object) {
+    return SerialCheck.parts(object);
+  }
+
   /** A plain copy of a view such as {@code keySet()}; null for any other object. */
   public @Nullable Object copyOfView(Object object) {
     return CollectionViews.isView(object) && CollectionViews.size(object) <= maxBytes()

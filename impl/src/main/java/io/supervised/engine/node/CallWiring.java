@@ -75,7 +75,8 @@ public final class CallWiring {
         this::onDemand,
         added,
         node.gate,
-        hosting.knownNodes);
+        hosting.knownNodes,
+        node.formats);
     this.calls = node.connections.cluster().openFrames("", this::exchange);
     Optional<EventHistory> history = node.plan.listener().history();
     this.historySync = history.map(kept -> new EventHistorySync(

@@ -91,6 +91,17 @@ public record NodePlan(
     return codec(configuration.calls().maxBytes(), formats, subscriptions.types());
   }
 
+  /** The codec for bytes that are only compared, which therefore have no limit of size or classes. */
+  public Codec comparingCodec() {
+    return new Codec(
+            AllowList.unrestricted(),
+            configuration.calls().adapters(),
+            ModuleClasses.of(loader, calledTypes().toList()),
+            Integer.MAX_VALUE,
+            references)
+        .with(() -> FormatGate.CURRENT, CallValues::new);
+  }
+
   /** A codec with a size limit, which also allows further types. */
   public Codec codec(int maxBytes, FormatGate formats, Set<Type> further) {
     CallOptions options = configuration.calls();

@@ -3,6 +3,7 @@ package io.supervised.engine.node;
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
 import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
@@ -44,7 +45,8 @@ record RoutingTable(
     Supplier<OnDemandChildren> onDemand,
     AddedChildren added,
     LeaseGate gate,
-    KnownNodes knownNodes)
+    KnownNodes knownNodes,
+    FormatGate formats)
     implements ChildLocations {
 
   @Override

@@ -54,9 +54,9 @@ class AdmissionTest {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
   private static final UnitId UNIT = new UnitId("coordinator", 0, new UUID(0, 0), 1);
   private static final CallHeaders OPENING =
-      CallHeaders.NONE.joining(new JoinedCall(UNIT, true, 1, false));
+      CallHeaders.NONE.joining(new JoinedCall(UNIT, true, 1, false, false));
   private static final CallHeaders CONTINUING =
-      CallHeaders.NONE.joining(new JoinedCall(UNIT, false, 1, false));
+      CallHeaders.NONE.joining(new JoinedCall(UNIT, false, 1, false, false));
   private static final Codec CODEC = new Codec(
           AllowList.of(List.of(), List.of(Letter.class.getName())),
           AdmissionTest.class.getClassLoader(),
@@ -171,8 +171,8 @@ class AdmissionTest {
   }
 
   private PendingCall send(long method, CallHeaders headers, Object... arguments) {
-    CallPlan plan =
-        new CallPlan(1, method, "call", null, false, false, false, false, KeyParameters.NONE);
+    CallPlan plan = new CallPlan(
+        1, method, "call", null, false, false, false, false, false, KeyParameters.NONE);
     OutgoingCall request = new OutgoingCall("child", plan, arguments, DEADLINE, 0, headers);
     PendingCall call = new PendingCall(request, local, true, List.of(), null);
     outgoing.add(call);
@@ -228,6 +228,11 @@ class AdmissionTest {
     @Override
     public void threw(Throwable thrown) {
       throw new AssertionError(thrown);
+    }
+
+    @Override
+    public void changesOthers() {
+      throw new AssertionError("no call runs");
     }
 
     @Override

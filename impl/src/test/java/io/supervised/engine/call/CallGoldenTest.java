@@ -41,7 +41,7 @@ class CallGoldenTest {
   private static final CallId CALL = new CallId(5, 6);
   private static final Bytes CONTENT = Bytes.of(new byte[] {7, 8});
   private static final JoinedCall JOINED =
-      new JoinedCall(new UnitId("account/a", 9, new UUID(10, 11), 12), false, 13, false);
+      new JoinedCall(new UnitId("account/a", 9, new UUID(10, 11), 12), false, 13, false, false);
 
   record Total(long cents) {}
 
@@ -72,7 +72,14 @@ class CallGoldenTest {
                 .encode("contract")),
             new CallFrame.Request(CALL, "cart", 9, 10, 11, List.of(), CONTENT, List.of(), true),
             new CallFrame.UnitProbe(
-                new CallFrame.Probe(TO, 9, List.of("left"), CALL), JOINED.id(), true),
+                new CallFrame.Probe(TO, 9, List.of("left"), CALL), JOINED.id(), true, false),
+            new CallFrame.UnitProbe(
+                new CallFrame.Probe(TO, 9, List.of("left"), CALL), JOINED.id(), false, true),
+            new CallFrame.HolderProbe(
+                new CallFrame.Probe(TO, 9, List.of("left"), CALL),
+                JOINED.id(),
+                JOINED.id().coordinatedBy("holder")),
+            new CallFrame.ChangesOthers(CALL),
             new CallFrame.GiveWay(9, List.of("left", "right")),
             new CallFrame.Returned(CALL, CONTENT),
             new CallFrame.Threw(CALL, CONTENT),

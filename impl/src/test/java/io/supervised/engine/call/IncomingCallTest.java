@@ -126,6 +126,11 @@ class IncomingCallTest {
     }
 
     @Override
+    public void changesOthers() {
+      answers.add("changes others");
+    }
+
+    @Override
     public void abandoned() {
       answers.add("abandoned");
     }

@@ -229,7 +229,8 @@ class OutboxTest {
   }
 
   private PendingCall call(String name) {
-    CallPlan plan = new CallPlan(1, 1, "call", null, false, false, false, true, KeyParameters.NONE);
+    CallPlan plan =
+        new CallPlan(1, 1, "call", null, false, false, false, true, false, KeyParameters.NONE);
     OutgoingCall call = new OutgoingCall(
         "child", plan, new Object[] {name}, Duration.ofNanos(1_000), 0, CallHeaders.NONE);
     return new PendingCall(call, local, false, List.of(), null);

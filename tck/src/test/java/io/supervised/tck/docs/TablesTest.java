@@ -45,6 +45,9 @@ class TablesTest {
         kinds.addAll(matches(CREATES_PROBLEM + "\\s*\"([a-z]+)\"", source));
       }
     }
+    for (String source : sourcesOf("workflow")) {
+      kinds.addAll(matches("problemKind\\(\\) \\{\\s*return \"([a-z-]+)\"", source));
+    }
     kinds.removeAll(OTHER_LITERALS);
 
     assertThat(firstColumn("operations/monitoring.md", "| Kind | Condition and remedy |"))

@@ -204,7 +204,8 @@ class ServerTest {
     assertThat(a.answer("funds plain-retry")).isEqualTo("-10 0");
     assertThat(a.answer("funds bean-asynchronous")).isEqualTo("-10 10");
     assertThat(a.answer("funds bean-key")).isEqualTo("-10 10");
-    assertThat(a.answer("funds bean-argument")).isEqualTo("-10 10");
+    assertThat(a.answer("funds bean-argument")).isEqualTo("0 0");
+    assertThat(a.answer("funds bean-once")).isEqualTo("0 0");
     for (String coordinator : List.of("bean", "entity")) {
       assertThat(a.answer("funds " + coordinator + "-retry")).as(coordinator).isEqualTo("-10 10");
       assertThat(b.answer("funds " + coordinator + "-fallback")).as(coordinator).isEqualTo("-1 0");

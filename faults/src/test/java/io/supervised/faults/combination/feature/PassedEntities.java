@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
+import io.supervised.UnitAbortedException;
 import io.supervised.UnitOfWork;
 import io.supervised.faults.combination.bank.Bank;
 import io.supervised.faults.combination.bank.Transfer;
@@ -16,7 +17,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** An entity passes itself to the unit of a bean, which competes for the accounts. All attempts change it only once. */
+/** An entity passes itself to the unit of a bean, which competes for the accounts. That unit runs once, and
+ * each abort leaves the entity unchanged. */
 public final class PassedEntities implements Feature {
 
   @SupervisedEntity(passivateAfter = "1s")
@@ -24,12 +26,23 @@ public final class PassedEntities implements Feature {
     @Inject
     Exchange exchange;
 
+    @Inject
+    Bank bank;
+
     @Keep
     List<String> deals = new ArrayList<>();
 
     /** Returns how often it has noted the transfer. */
     public int arrange(@IdempotencyKey String key, Transfer transfer) {
-      exchange.settle(this, transfer);
+      try {
+        exchange.settle(this, transfer);
+      } catch (UnitAbortedException aborted) {
+        if (deals.contains(transfer.key())) {
+          bank.witness()
+              .violated("broker has kept the note of an aborted unit for " + transfer.key());
+        }
+        throw aborted;
+      }
       return Collections.frequency(deals, transfer.key());
     }
 
@@ -62,8 +75,8 @@ public final class PassedEntities implements Feature {
     String id = client.name();
     client.transfer(
         Transfer.Kind.UNIT,
-        (bank, transfer) -> assertThat(
-                bank.entities(Broker.class).get(id).arrange(transfer.key(), transfer))
+        (bank, transfer) -> assertThat(WaitingUnits.untilNotAborted(
+                () -> bank.entities(Broker.class).get(id).arrange(transfer.key(), transfer)))
             .as("the notes of %s at broker/%s", transfer.key(), id)
             .isOne());
   }

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * An interceptor repeats a unit whose first run has booked the whole transfer and drained its argument. The unit of the
+ * An interceptor repeats a unit whose first run has booked the whole transfer. Its argument is a mutable value. The unit of the
  * entity also calls its own stub, and schedules a task that must not outlast the failed run.
  */
 public final class RetriedUnits implements Feature {
@@ -62,7 +62,7 @@ public final class RetriedUnits implements Feature {
     @UnitOfWork
     @Retried
     public void pay(Queue<Transfer> transfers) {
-      Transfer transfer = transfers.remove();
+      Transfer transfer = transfers.element();
       bank.visit(
           transfer, transfer.accounts(), account -> account.bookOnce(transfer.key(), transfer));
       if (FIRST_RUN.get()) {
@@ -88,7 +88,7 @@ public final class RetriedUnits implements Feature {
       if (bank.entities(Deal.class).get(key).count() != 1) {
         bank.witness().violated(self.name() + " has kept the state of a failed run");
       }
-      bank.book(transfers.remove());
+      bank.book(transfers.element());
       if (FIRST_RUN.get()) {
         self.schedule(
             Duration.ZERO,

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports application code that can give a wrong result, but that the node cannot tell from correct code. With
@@ -60,12 +61,10 @@ public final class Hazards {
     }
   }
 
-  /** As {@link #warn}, but a strict node throws an {@link IllegalStateException} with the message instead. */
-  public void warnUnlessStrict(Executable place, String message) {
-    if (strict) {
-      report(place, message);
-    } else {
-      warn(place, message);
+  /** Throws an {@link IllegalStateException} with the message on any node, unless the method accepts the hazard. */
+  public static void refuse(Executable place, String message, @Nullable Throwable cause) {
+    if (!accepts(place, message)) {
+      throw new IllegalStateException(message, cause);
     }
   }
 

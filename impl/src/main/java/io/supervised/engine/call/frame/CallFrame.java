@@ -48,6 +48,13 @@ public sealed interface CallFrame {
   /** The method was invoked, but its outcome will not be reported. */
   record Abandoned(CallId id) implements CallFrame {}
 
+  /** Precedes the reply to a call of a read-only method that may change another child. */
+  record ChangesOthers(CallId id) implements CallFrame {
+
+    /** The format level from which all nodes send it. */
+    public static final int LEVEL = 9;
+  }
+
   /** Ends a broken stream: all its calls are accounted for, and no more follow. */
   record Settled(long stream) implements CallFrame {}
 
@@ -84,10 +91,17 @@ public sealed interface CallFrame {
    * Follows the wait of a unit of work to the next entity that a unit holds.
    *
    * @param ordered whether the sender has asynchronous calls in flight, which the call of the probe must not overtake
+   * @param waits as in {@link io.supervised.engine.child.ledger.JoinedCall#waits}
    */
-  record UnitProbe(Probe probe, UnitId unit, boolean ordered) implements Detection {}
+  record UnitProbe(Probe probe, UnitId unit, boolean ordered, boolean waits) implements Detection {}
 
-  /** Answers a {@link UnitProbe}: the unit must end the wait with that number, and be repeated. */
+  /**
+   * Asks a node to continue the {@link UnitProbe} of a unit that runs once, along the calls for which the holder of the
+   * path's last entity waits there.
+   */
+  record HolderProbe(Probe probe, UnitId unit, UnitId holder) implements Detection {}
+
+  /** Answers a {@link UnitProbe}: the unit must end the wait with that number, and be rolled back. */
   record GiveWay(long number, List<String> path) implements Detection {}
 
   /** Reports that a call is deadlocked and must not start. */

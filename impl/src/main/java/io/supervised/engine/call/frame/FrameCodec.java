@@ -5,8 +5,10 @@ import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.call.frame.CallFrame.Abandoned;
 import io.supervised.engine.call.frame.CallFrame.Beacon;
 import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame.ChangesOthers;
 import io.supervised.engine.call.frame.CallFrame.Deadlocked;
 import io.supervised.engine.call.frame.CallFrame.GiveWay;
+import io.supervised.engine.call.frame.CallFrame.HolderProbe;
 import io.supervised.engine.call.frame.CallFrame.Interest;
 import io.supervised.engine.call.frame.CallFrame.Leaving;
 import io.supervised.engine.call.frame.CallFrame.LeavingNoted;
@@ -60,6 +62,9 @@ public final class FrameCodec {
   private static final int UNIT_PROBE = 71;
   private static final int GIVE_WAY = 72;
   private static final int BLOCKING_REQUEST = 73;
+  private static final int WAITING_PROBE = 74;
+  private static final int HOLDER_PROBE = 75;
+  private static final int CHANGES_OTHERS = 76;
 
   private FrameCodec() {}
 
@@ -128,9 +133,16 @@ public final class FrameCodec {
     } else if (frame instanceof Probe probe) {
       write(out, PROBE, probe);
     } else if (frame instanceof UnitProbe ofUnit) {
-      write(out, UNIT_PROBE, ofUnit.probe());
+      write(out, ofUnit.waits() ? WAITING_PROBE : UNIT_PROBE, ofUnit.probe());
       ofUnit.unit().write(out);
       out.writeBoolean(ofUnit.ordered());
+    } else if (frame instanceof HolderProbe ofHolder) {
+      write(out, HOLDER_PROBE, ofHolder.probe());
+      ofHolder.unit().write(out);
+      ofHolder.holder().write(out);
+    } else if (frame instanceof ChangesOthers report) {
+      write(out, CHANGES_OTHERS, CallId.NONE);
+      write(out, report.id());
     } else if (frame instanceof GiveWay answer) {
       write(out, GIVE_WAY, CallId.NONE);
       out.writeLong(answer.number());
@@ -240,7 +252,10 @@ public final class FrameCodec {
     CallId id = call(in);
     return switch (kind) {
       case PROBE -> probe(in);
-      case UNIT_PROBE -> new UnitProbe(probe(in), UnitId.read(in), in.readBoolean());
+      case UNIT_PROBE, WAITING_PROBE ->
+        new UnitProbe(probe(in), UnitId.read(in), in.readBoolean(), kind == WAITING_PROBE);
+      case HOLDER_PROBE -> new HolderProbe(probe(in), UnitId.read(in), UnitId.read(in));
+      case CHANGES_OTHERS -> new ChangesOthers(call(in));
       case GIVE_WAY -> new GiveWay(in.readLong(), texts(in));
       case DEADLOCKED -> new Deadlocked(call(in), in.readText());
       case HISTORY -> new Past(in.readBoolean(), in.readBoolean(), texts(in));

@@ -1,6 +1,7 @@
 package io.supervised.engine.call.location;
 
 import io.supervised.Caller;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
@@ -14,6 +15,9 @@ public interface ChildLocations {
 
   /** The current incarnation of this node. */
   NodeId self();
+
+  /** The formats that all members support. */
+  FormatGate formats();
 
   /** All members, including this node. */
   Collection<NodeId> members();

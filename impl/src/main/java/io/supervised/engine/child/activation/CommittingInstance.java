@@ -10,7 +10,6 @@ import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.CommitParticipant;
 import io.supervised.engine.child.commit.Creation;
 import io.supervised.engine.child.commit.HeldEvents;
-import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.commit.TaskMark;
@@ -81,7 +80,14 @@ final class CommittingInstance implements DeliveryContext {
         call.receipt() == null ? null : new ReceiptRecorder(call.receipt(), method);
     List<CommitParticipant> participants =
         host.participants().of(child, method, mode, call.participants());
-    return new CallCommit(this, mode, receipt, participants)
+    // A call with a receipt has another mode than its method.
+    boolean readOnly = receipt == null ? mode.readOnly() : modes.of(method).readOnly();
+    return new CallCommit(
+            this,
+            mode,
+            receipt,
+            participants,
+            readOnly ? call.delivery()::reportChangeOfOthers : null)
         .run(() -> child.calls().limitStage(method, mode, invokeWithinLimit(call)));
   }
 
@@ -123,7 +129,7 @@ final class CommittingInstance implements DeliveryContext {
     CallMode mode = CallMode.ofTask(child.bean().type());
     awaitOutput();
     try {
-      new CallCommit(this, mode, null, host.participants().of(child, null, mode, List.of()))
+      new CallCommit(this, mode, null, host.participants().of(child, null, mode, List.of()), null)
           .run(() -> {
             Duration limit = child.bean().timeLimits().tasks();
             if (limit == null) {
@@ -193,19 +199,6 @@ final class CommittingInstance implements DeliveryContext {
   @Override
   public boolean hasConcurrentWriters() {
     return hasBackgroundWork() || modes.hasConcurrentWriters();
-  }
-
-  @Override
-  public boolean mayChange(OutsideEffects.Callee callee) {
-    try {
-      return current.mayChangeByCalling(
-          callee.type(),
-          callee.method(),
-          CallMode.of(callee.type(), callee.method()).readOnly());
-    } catch (RuntimeException | LinkageError unknown) { // the instance or its container has ended
-      ChildLog.LOG.debugf(unknown, "a call of %s counts as a change", callee.method());
-      return true;
-    }
   }
 
   @Override

@@ -38,11 +38,6 @@ public interface ForwardingInstance extends Instance {
   }
 
   @Override
-  default boolean mayChangeByCalling(Class<?> type, Method method, boolean readOnly) {
-    return instance().mayChangeByCalling(type, method, readOnly);
-  }
-
-  @Override
   default void destroy() {
     instance().destroy();
   }

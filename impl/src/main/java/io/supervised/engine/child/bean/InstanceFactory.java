@@ -33,11 +33,6 @@ public interface InstanceFactory {
       return true;
     }
 
-    /** False if the code of this method of another child is known to change nothing. */
-    default boolean mayChangeByCalling(Class<?> type, Method method, boolean readOnly) {
-      return !readOnly;
-    }
-
     /** Destroys the instance and the objects that were created for it; called once. */
     void destroy();
   }

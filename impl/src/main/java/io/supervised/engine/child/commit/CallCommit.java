@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,12 @@ public final class CallCommit {
   /** Null until the method needs the record. */
   private @Nullable OutsideEffects effects;
 
+  /** Null unless the method is read-only; as in {@link OutsideEffects}. */
+  private final @Nullable Runnable reportEffect;
+
+  /** Throw if the call must not commit. */
+  private List<Runnable> conditions = List.of();
+
   /** The checkpoint before the call; null if the next one cannot show what it has changed. */
   private @Nullable Snapshot before;
 
@@ -87,12 +94,15 @@ public final class CallCommit {
     private HeldReply() {}
   }
 
-  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder. */
+  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder.
+   * {@code reportEffect} notifies the caller of a read-only method that it changes another child, and is otherwise null. */
   public CallCommit(
       CommitContext child,
       CallMode mode,
       @Nullable ReceiptRecorder receipt,
-      List<CommitParticipant> participants) {
+      List<CommitParticipant> participants,
+      @Nullable Runnable reportEffect) {
+    this.reportEffect = reportEffect;
     this.participants = participants;
     this.child = child;
     this.mode = mode;
@@ -170,9 +180,23 @@ public final class CallCommit {
 
   private @Nullable Object invokeFrom(int participant, Body body)
       throws IllegalAccessException, InvocationTargetException {
-    return participant == participants.size()
-        ? body.invoke()
-        : participants.get(participant).invoke(() -> invokeFrom(participant + 1, body));
+    if (participant < participants.size()) {
+      return participants.get(participant).invoke(() -> invokeFrom(participant + 1, body));
+    }
+    Object result = body.invoke();
+    checkConditions();
+    return result;
+  }
+
+  /** Adds a check that runs when the method has returned, and before its transactions commit. */
+  void requireAtCommit(Runnable condition) {
+    conditions = Stream.concat(conditions.stream(), Stream.of(condition)).toList();
+  }
+
+  private void checkConditions() {
+    if (!conditions.isEmpty()) {
+      conditions.forEach(Runnable::run);
+    }
   }
 
   /** Ends the call with what its transactions have really committed, and throws, if its own ending would mislead. */
@@ -374,7 +398,7 @@ public final class CallCommit {
 
   OutsideEffects effects() {
     if (effects == null) {
-      effects = new OutsideEffects();
+      effects = new OutsideEffects(reportEffect);
     }
     return effects;
   }
@@ -394,7 +418,7 @@ public final class CallCommit {
     }
     boolean hadEffect = mayHaveKeptChange()
         || (!mode.readOnly() && Refusals.isUnobserved(refusal))
-        || (effects != null && effects.exist(child::mayChange));
+        || (effects != null && effects.exist());
     if (!hadEffect) {
       return thrown;
     }
@@ -473,6 +497,7 @@ public final class CallCommit {
 
   /** Completes the ledger, which commits with the transaction. */
   void prepareLedger() {
+    checkConditions();
     for (CommitParticipant each : participants) {
       each.prepareTransaction(ended);
     }

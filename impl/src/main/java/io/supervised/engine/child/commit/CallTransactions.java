@@ -102,12 +102,14 @@ public final class CallTransactions {
     open = transaction;
   }
 
-  /** Whether an object is the instance of the child, and this call has it to itself. */
-  public boolean owns(Object candidate) {
-    return !call.isConcurrent()
-        && !child.isStateless()
-        && !child.hasConcurrentWriters()
-        && keeper().isInstance(candidate);
+  /** Whether the child has a state, and this call has it to itself. */
+  public boolean ownsState() {
+    return !call.isConcurrent() && !child.isStateless() && !child.hasConcurrentWriters();
+  }
+
+  /** Copies the arguments of the call, unless they are immutable. */
+  public @Nullable Object[] copyOf(@Nullable Object[] arguments) {
+    return keeper().copyOfArguments(arguments);
   }
 
   /** Whether a part of the call can be rolled back. */

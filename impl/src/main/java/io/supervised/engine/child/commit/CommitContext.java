@@ -40,9 +40,6 @@ public interface CommitContext {
   /** Whether other code may change the state while a call has the turn. */
   boolean hasConcurrentWriters();
 
-  /** False if a call of that method is known to change no child. Does not throw. */
-  boolean mayChange(OutsideEffects.Callee callee);
-
   HeldEvents events();
 
   TaskMark markTasks();

@@ -2,20 +2,13 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.child.bean.ObservedInstance;
-import io.supervised.spi.Coordination;
-import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a call has done that no rollback undoes, mainly to other children. Any such effect keeps a {@linkplain Refusals
  * refusal} from being the outcome of the call. A {@link Savepoint} asks only for those that a repetition would have
- * again, because they lack an idempotency key. A call to a child with {@link Coordination} counts for neither.
+ * again, because they lack an idempotency key. A call of a {@code @ReadOnly} method, or to a child with {@code @Coordination}, counts for neither.
  *
  * <p>A call has this record only once it needs it. Thread-safe.
  */
@@ -24,25 +17,20 @@ public final class OutsideEffects {
   /** The record of the call whose stages run on this thread, after the reply to its asynchronous call. */
   private static final ThreadLocal<@Nullable OutsideEffects> CONTINUED = new ThreadLocal<>();
 
-  /** The attempts by their method. Null stands for all operations that are no call. */
-  private final Map<@Nullable Callee, Tally> attempts = new HashMap<>();
+  /** Notifies the caller of a read-only method, which expects no effect; null for other methods, and after its use. */
+  private @Nullable Runnable report;
+
+  /** The number of calls and operations that were not refused. */
+  private int unrefused;
 
   /** The number of savepoints that the call has taken. */
   private volatile int savepoints;
 
-  private static final class Tally {
-    int unrefused;
+  /** The last savepoint before an effect without a key, or 0. */
+  private volatile int unkeyedAfter;
 
-    /** The last savepoint before an effect without a key, or 0. */
-    int unkeyedAfter;
-  }
-
-  /** A method, and the type through which it was called. */
-  public record Callee(Class<?> type, Method method) {
-
-    boolean coordinates() {
-      return type.isAnnotationPresent(Coordination.class);
-    }
+  OutsideEffects(@Nullable Runnable report) {
+    this.report = report;
   }
 
   /** Those of the call on this thread; null if there is none, or it is part of a unit of work, which undoes them. */
@@ -64,28 +52,35 @@ public final class OutsideEffects {
     return current() != null;
   }
 
-  /** Records a call, which counts as an effect until it has ended without one. */
-  public static Attempt beginCall(Class<?> type, Method method) {
+  /** Records a call. If it may change its child, it counts as an effect until it has ended without one. */
+  public static Attempt beginCall(boolean mayChange) {
     OutsideEffects effects = current();
-    return effects == null ? unrecorded() : effects.begin(new Callee(type, method));
+    if (effects == null) {
+      return unrecorded();
+    } else if (!mayChange) {
+      return new Attempt(effects, false, true);
+    }
+    effects.report();
+    return effects.begin();
   }
 
-  /** The same for any other operation. */
+  /** Records any other operation, which counts in the same way. */
   public static Attempt beginOperation() {
     OutsideEffects effects = current();
-    return effects == null ? unrecorded() : effects.begin(null);
+    return effects == null ? unrecorded() : effects.begin();
   }
 
   /** Records an operation that has had an effect. */
   public static void recordOperation() {
-    var _ = beginOperation();
+    var _ = beginCall(true);
   }
 
   /** Records that a repetition would make an operation again. */
   public static void recordUnkeyedOperation() {
     OutsideEffects effects = current();
     if (effects != null) {
-      effects.addUnkeyed(null);
+      effects.report();
+      effects.addUnkeyed();
     }
   }
 
@@ -93,31 +88,42 @@ public final class OutsideEffects {
     return CallCommit.running() == null ? Attempt.OUTSIDE_CALLS : Attempt.IGNORED;
   }
 
-  private Attempt begin(@Nullable Callee callee) {
-    add(callee, 1);
-    return new Attempt(this, callee, true);
+  /** It precedes the effect, so that it does not depend on a reply which may come too late. */
+  private void report() {
+    Runnable first;
+    synchronized (this) {
+      first = report;
+      report = null;
+    }
+    if (first != null) {
+      first.run();
+    }
   }
 
-  private synchronized void add(@Nullable Callee callee, int number) {
-    tallyOf(callee).unrefused += number;
+  private Attempt begin() {
+    add(1);
+    return new Attempt(this, true, true);
   }
 
-  private synchronized void addUnkeyed(@Nullable Callee callee) {
-    tallyOf(callee).unkeyedAfter = savepoints;
+  private synchronized void add(int number) {
+    unrefused += number;
   }
 
-  private Tally tallyOf(@Nullable Callee callee) {
-    return attempts.computeIfAbsent(callee, first -> new Tally());
+  private void addUnkeyed() {
+    unkeyedAfter = savepoints;
   }
 
-  /** A call or operation that has begun. Any thread may report its end, once. */
-  public record Attempt(
-      @Nullable OutsideEffects effects, @Nullable Callee callee, boolean observed) {
+  /**
+   * A call or operation that has begun. Any thread may report its end, once.
+   *
+   * @param counts false for a call that changes nothing
+   */
+  public record Attempt(@Nullable OutsideEffects effects, boolean counts, boolean observed) {
 
     /** An attempt that has no effect of its own, such as a call in a unit of work. */
-    public static final Attempt IGNORED = new Attempt(null, null, true);
+    public static final Attempt IGNORED = new Attempt(null, false, true);
 
-    private static final Attempt OUTSIDE_CALLS = new Attempt(null, null, false);
+    private static final Attempt OUTSIDE_CALLS = new Attempt(null, false, false);
 
     /** Reports the end, with null for a success. Must precede the code that gets the outcome. */
     public void ended(@Nullable Throwable failure) {
@@ -133,14 +139,14 @@ public final class OutsideEffects {
 
     /** Reports that the call has run or may still run, which a repetition would do again unless it has a key. */
     public void mayHaveRun(BooleanSupplier hasKey) {
-      if (effects != null && effects.savepoints > 0 && !hasKey.getAsBoolean()) {
-        effects.addUnkeyed(callee);
+      if (effects != null && counts && effects.savepoints > 0 && !hasKey.getAsBoolean()) {
+        effects.addUnkeyed();
       }
     }
 
     public void hadNoEffect() {
-      if (effects != null) {
-        effects.add(callee, -1);
+      if (effects != null && counts) {
+        effects.add(-1);
       }
     }
 
@@ -156,8 +162,8 @@ public final class OutsideEffects {
     }
   }
 
-  boolean exist(Predicate<Callee> mayChange) {
-    return anyMatch(tally -> tally.unrefused > 0, mayChange);
+  synchronized boolean exist() {
+    return unrefused > 0;
   }
 
   /** Returns the number of a new savepoint. */
@@ -165,21 +171,7 @@ public final class OutsideEffects {
     return ++savepoints;
   }
 
-  boolean existUnkeyedAfter(int savepoint, Predicate<Callee> mayChange) {
-    return anyMatch(tally -> tally.unkeyedAfter >= savepoint, mayChange);
-  }
-
-  /** Inspects the code of the callees outside the lock. */
-  private boolean anyMatch(Predicate<Tally> counts, Predicate<Callee> mayChange) {
-    List<@Nullable Callee> called = new ArrayList<>();
-    synchronized (this) {
-      attempts.forEach((callee, tally) -> {
-        if (counts.test(tally)) {
-          called.add(callee);
-        }
-      });
-    }
-    return called.stream()
-        .anyMatch(callee -> callee == null || (!callee.coordinates() && mayChange.test(callee)));
+  boolean existUnkeyedAfter(int savepoint) {
+    return unkeyedAfter >= savepoint;
   }
 }

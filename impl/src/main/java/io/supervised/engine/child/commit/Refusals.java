@@ -62,6 +62,11 @@ public final class Refusals {
     return refusal instanceof SupervisedException own && (boolean) UNOBSERVED.getVolatile(own);
   }
 
+  /** Whether an exception invites its caller to make the same call again. */
+  public static boolean advisesRetry(Throwable thrown) {
+    return ADVISING_RETRY.contains(thrown.getClass());
+  }
+
   /** Whether a failure says that its call has had no effect. */
   static boolean deniesEffect(Throwable failure) {
     Throwable cause = Futures.unwrap(failure);
@@ -88,7 +93,7 @@ public final class Refusals {
   public static Throwable afterEffect(String child, Throwable thrown) {
     Throwable refusal =
         thrown instanceof ExecutionException ? thrown.getCause() : Futures.unwrap(thrown);
-    if (refusal == null || !ADVISING_RETRY.contains(refusal.getClass())) {
+    if (refusal == null || !advisesRetry(refusal)) {
       return marked(child, thrown);
     }
     Throwable partial = inPart(child, refusal).initCause(refusal);
@@ -121,6 +126,6 @@ public final class Refusals {
     Throwable cause = Futures.unwrap(failure) instanceof OutcomeUnknownException unknown
         ? unknown.getCause()
         : null;
-    return cause != null && ADVISING_RETRY.contains(cause.getClass()) ? cause : failure;
+    return cause != null && advisesRetry(cause) ? cause : failure;
   }
 }

@@ -2,10 +2,11 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A point in an atomic call to which an interceptor can return while the call continues. Used in the child's turn. */
+/** A point in an atomic call to which an interceptor or a failed unit can return while the call continues. Used in the child's turn. */
 public final class Savepoint {
 
   private final CommitContext child;
@@ -45,9 +46,9 @@ public final class Savepoint {
         || !transactions.untracked(() -> child.requireKeeper().hasState(state));
   }
 
-  /** Whether the call has had {@link OutsideEffects} since; {@code mayChange} tells which methods count. */
-  public boolean hasOutsideEffects(Predicate<OutsideEffects.Callee> mayChange) {
-    return effects.existUnkeyedAfter(number, mayChange);
+  /** Whether the call has had {@link OutsideEffects} since, which a repetition would have again. */
+  public boolean hasOutsideEffects() {
+    return effects.existUnkeyedAfter(number);
   }
 
   /**
@@ -65,6 +66,20 @@ public final class Savepoint {
     tasks.restore();
     return target != null
         && transactions.untracked(() -> child.requireKeeper().restoreInPlace(target));
+  }
+
+  /**
+   * As {@link #rollBack}, for a method that continues with the objects that it has. The rollback replaces those of the
+   * state, so the call fails with the refusal if it then changes one of the old ones, or if the rollback has failed.
+   */
+  public void rollBackInMethod(Supplier<RuntimeException> refusal) {
+    BooleanSupplier lostChange = child.requireKeeper().watchObjects();
+    boolean undone = rollBack();
+    call.requireAtCommit(() -> {
+      if (!undone || lostChange.getAsBoolean()) {
+        throw refusal.get();
+      }
+    });
   }
 
   /** Reverts what {@link #rollBack} has done to the tasks, which outlast a call that fails as a whole. */

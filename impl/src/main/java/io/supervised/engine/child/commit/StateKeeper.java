@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -370,6 +371,11 @@ public final class StateKeeper {
     }
   }
 
+  /** As {@link InstanceState#watchObjects}. */
+  BooleanSupplier watchObjects() {
+    return instanceState().watchObjects(requireNonNull(subject), codec);
+  }
+
   /** Whether this thread runs the callbacks that follow a rollback. */
   public boolean isInRollbackCallbacks() {
     return inRollbackCallbacks == Thread.currentThread();
@@ -382,10 +388,6 @@ public final class StateKeeper {
     } catch (Exception | Error unsaved) {
       return true;
     }
-  }
-
-  boolean isInstance(Object candidate) {
-    return subject != null && subject.is(candidate);
   }
 
   public boolean hasState(Snapshot expected) {

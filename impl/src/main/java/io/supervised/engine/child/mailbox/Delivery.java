@@ -27,6 +27,9 @@ public interface Delivery {
   /** Reports that it waits for such a slot. */
   default void markSetAside() {}
 
+  /** Reports to its caller that its read-only method is about to change another child. Does not block. */
+  default void reportChangeOfOthers() {}
+
   /** Whether it was refused while it waited, so that performing it has no effect. */
   default boolean isAnswered() {
     return false;

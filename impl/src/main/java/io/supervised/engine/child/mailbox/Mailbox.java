@@ -53,7 +53,7 @@ public final class Mailbox {
   private @Nullable Reservation reservation;
 
   /** The units that may use the turn while its owner {@linkplain #lend lends} it; otherwise null. */
-  private @Nullable Reservation loan;
+  private @Nullable Predicate<UnitId> loan;
 
   /** Creates an open mailbox; {@code handler} performs or refuses a delivery, and must not throw. */
   public Mailbox(int capacity, Executor executor, Consumer<Delivery> handler) {
@@ -171,7 +171,7 @@ public final class Mailbox {
 
   /** The next delivery that may run. A unit is exempt from a hold, which may be waiting for its end. */
   private @Nullable Delivery peek() {
-    Reservation only = reservation != null ? reservation : loan;
+    Predicate<UnitId> only = reservation != null ? reservation::admits : loan;
     if (only == null) {
       return exempt != null && waiting.isEmpty() && !stopping && deferred.contains(exempt)
           ? exempt
@@ -202,11 +202,12 @@ public final class Mailbox {
     return next;
   }
 
-  private @Nullable Delivery firstAdmitted(Deque<Delivery> queue, Reservation only) {
+  private @Nullable Delivery firstAdmitted(Deque<Delivery> queue, Predicate<UnitId> only) {
     for (Delivery each : queue) {
+      JoinedCall joined = each.joins();
       if (each.settlesUnit()
           || each instanceof CallCompletion
-          || only.admits(each)
+          || (joined != null && only.test(joined.id()))
           || (reservation == null && each.overtakesLender())) {
         return each;
       }
@@ -258,7 +259,8 @@ public final class Mailbox {
   public synchronized @Nullable Reservation reservation() {
     return reservation == null || loan == null
         ? reservation
-        : new Reservation(reservation.admits(), reservation.refuses(), reservation.admits());
+        : new Reservation(
+            reservation.holder(), reservation.admitsHolder(), reservation.admitsHolder());
   }
 
   /** Called in the turn. */
@@ -277,15 +279,15 @@ public final class Mailbox {
   public boolean lend(long pauseNanos, Predicate<UnitId> preferred, long limitNanos) {
     long start = TaskClock.current().nanoTime();
     synchronized (this) {
-      loan = new Reservation(any -> true, none -> false);
+      loan = any -> true;
     }
     leave();
     synchronized (this) {
       boolean interrupted = await(() -> closed, start + pauseNanos);
-      loan = new Reservation(preferred, none -> false);
+      loan = preferred;
       interrupted =
           interrupted || await(() -> closed || (!busy && reservation == null), start + limitNanos);
-      loan = new Reservation(none -> false, none -> false);
+      loan = none -> false;
       while (busy) {
         interrupted |= await(() -> !busy, TaskClock.current().nanoTime() + LOAN_CHECK_NANOS);
       }

@@ -10,6 +10,7 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.codec.tree.Shape;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,23 @@ public final class InstanceState {
             && (!forSections || LedgerSection.fits(before.saved()))
         ? before.saved()
         : state;
+  }
+
+  /**
+   * Returns whether the objects that the kept fields have now have changed since, also after a restore has replaced
+   * them. A {@code Stateful} bean decides itself which objects it replaces, so none of those is watched.
+   */
+  public BooleanSupplier watchObjects(StateOwner subject, Codec codec) {
+    if (!(rules.form() instanceof KeepFieldsForm)) {
+      return () -> false;
+    }
+    try {
+      @Nullable Object[] values = rules.form().read(subject);
+      Snapshot before = document(subject, values, codec);
+      return () -> !before.hasSameContent(document(subject, values, codec));
+    } catch (Exception unsaved) {
+      return () -> true;
+    }
   }
 
   private Snapshot document(StateOwner subject, @Nullable Object @Nullable [] values, Codec codec) {

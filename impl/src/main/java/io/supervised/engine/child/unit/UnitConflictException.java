@@ -13,8 +13,25 @@ public final class UnitConflictException extends NotExecutedException
 
   private static final long serialVersionUID = 1L;
 
+  private final boolean beforeCall;
+
   public UnitConflictException(String message) {
+    this(message, false);
+  }
+
+  private UnitConflictException(String message, boolean beforeCall) {
     super(message);
+    this.beforeCall = beforeCall;
+  }
+
+  /** The conflict of a call that the mailbox of a locked entity has refused. */
+  public static UnitConflictException held(String entity) {
+    return new UnitConflictException(ChildLog.LOG.heldByUnit(entity), true);
+  }
+
+  /** Whether the call has not begun, so that the attempt has lost nothing yet. */
+  public boolean isBeforeCall() {
+    return beforeCall;
   }
 
   /** The conflict of an attempt that cannot continue for another reason than a lock. */

@@ -61,6 +61,11 @@ public final class AllowList {
     return new AllowList(reached, ClassPatterns.of(patterns), Set.of(), Set.of(), Set.of());
   }
 
+  /** Allows every class. Only for bytes that never leave this process, and that it has written itself. */
+  public static AllowList unrestricted() {
+    return new AllowList(Set.of(), ClassPatterns.ALL, Set.of(), Set.of(), Set.of());
+  }
+
   /**
    * Returns a copy that also allows all exceptions in the archives of these classes, so that an undeclared exception of
    * a bean reaches the caller with its own type.

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  */
 record ClassPatterns(Set<String> names, Set<String> packages, Set<String> roots) {
 
+  /** No configured pattern has the empty root. */
+  static final ClassPatterns ALL = new ClassPatterns(Set.of(), Set.of(), Set.of(""));
+
   private static final String PART = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
   private static final Pattern FORM = Pattern.compile(PART + "(\\." + PART + ")*(\\.\\*\\*?)?");
 
@@ -54,6 +57,7 @@ record ClassPatterns(Set<String> names, Set<String> packages, Set<String> roots)
     return names.contains(type.getName())
         || packages.contains(packageName)
         || roots.stream()
-            .anyMatch(root -> packageName.equals(root) || packageName.startsWith(root + "."));
+            .anyMatch(root ->
+                root.isEmpty() || packageName.equals(root) || packageName.startsWith(root + "."));
   }
 }

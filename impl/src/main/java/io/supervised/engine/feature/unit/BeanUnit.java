@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@code @UnitOfWork} method of an ordinary bean, and repeats it after conflicts. The first entity that it calls
+ * Runs a {@code @UnitOfWork} method of an ordinary bean, and repeats it after conflicts if it can. The first entity that it calls
  * makes the decision.
  */
 public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
@@ -28,29 +28,46 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
   /** A coordinator that is silent for longer is probably failing over, or stopping and waiting for the unit's locks. */
   private static final long ANSWER_MILLIS = 1_000;
 
-  /** Returns or throws what the body does. */
-  public @Nullable Object run(Callable<@Nullable Object> body) throws Exception {
+  /**
+   * Returns or throws what the body does.
+   *
+   * @param repeat as the method's annotation says
+   * @param inTransaction whether the caller has a transaction, which would keep the rows of each attempt
+   */
+  public @Nullable Object run(
+      boolean repeat,
+      boolean inTransaction,
+      ArgumentImages arguments,
+      Callable<@Nullable Object> body)
+      throws Exception {
     node.checkAvailable();
-    Retries retries = new Retries(node.deadlineNanos(bean, method));
+    RepetitionRule rule = new RepetitionRule(
+        method, node.formats(), () -> arguments.changed().map(UnitLog.LOG::changedArgument));
+    if (!repeat) {
+      rule.runOnce(UnitLog.LOG.declaredOnce(UnitLog.nameOf(method)));
+    } else if (inTransaction) {
+      rule.runOnce(UnitLog.LOG.inTransaction());
+    } else {
+      arguments.notValue().ifPresent(rule::runOnce);
+    }
+    Retries retries = new Retries(node.deadlineNanos(bean, method), 0, rule);
     try {
-      return retries.repeat(
-          node.contention(),
-          () -> attempt(retries.next(UnitScope.NO_COORDINATOR, node), body),
-          nanos -> {
-            TaskClock.current().park(nanos);
-            return !Thread.currentThread().isInterrupted();
-          });
+      return retries.repeat(node.contention(), () -> attempt(retries, rule, body), nanos -> {
+        TaskClock.current().park(nanos);
+        return !Thread.currentThread().isInterrupted();
+      });
     } catch (UnitConflictException interrupted) {
       throw retries.timedOut(interrupted);
     }
   }
 
-  private @Nullable Object attempt(UnitScope scope, Callable<@Nullable Object> body)
-      throws Exception {
+  private @Nullable Object attempt(
+      Retries retries, RepetitionRule rule, Callable<@Nullable Object> body) throws Exception {
+    UnitScope scope = retries.next(UnitScope.NO_COORDINATOR, node);
     Object result;
     Verdict verdict;
     try {
-      result = prepare(scope, body);
+      result = prepare(scope, retries, body);
       verdict = decide(scope.id(), scope.entities());
       if (verdict == Verdict.ABORTED) {
         throw endedByCoordinator(scope);
@@ -59,6 +76,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
       node.countAbort(failed);
       node.abort(scope.id(), scope.entities());
       scope.releaseClaims();
+      rule.checkAfter(failed);
       throw failed;
     }
     if (!scope.footprint().subjects(Footprint.Kind.CHANGED).isEmpty()) {
@@ -76,10 +94,11 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
   }
 
   /** An attempt that has lost its locks may have seen only a part of another unit, so its exception is no outcome. */
-  private @Nullable Object prepare(UnitScope scope, Callable<@Nullable Object> body)
-      throws Exception {
+  private @Nullable Object prepare(
+      UnitScope scope, Retries retries, Callable<@Nullable Object> body) throws Exception {
     try {
       Object result = invoke(scope, body);
+      retries.forceRepetition(scope, node);
       scope.seal(node);
       return result;
     } catch (Exception thrown) {

@@ -77,7 +77,9 @@ public final class ChildUnits implements ActivationPart {
       Retries limit = new Retries(
           method == null
               ? node.claims().deadline().toNanos()
-              : node.deadlineNanos(child.bean().type(), method));
+              : node.deadlineNanos(child.bean().type(), method),
+          0,
+          null);
       UnitScope attempt = limit.next(child.plan().name(), node);
       return new ClaimingCall.Attempt(
           attempt.id(), TaskClock.current().nanoTime() + limit.nanosLeft());

@@ -24,6 +24,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -94,17 +95,19 @@ final class Coordinator {
   Object repeat(Invocation call, CallFilter.Next next)
       throws IllegalAccessException, InvocationTargetException {
     Method method = call.method();
+    RepetitionRule rule = ruleOf(method);
     Retries retries = new Retries(
         call.delivery()
             .timeLeft()
             .map(Duration::toNanos)
             .orElseGet(() -> node.deadlineNanos(child.bean().type(), method)),
-        call.delivery().firstSent());
+        call.delivery().firstSent(),
+        rule);
     return retries.<IllegalAccessException, InvocationTargetException>repeat(
         node.contention(),
         () -> {
           Invocation fresh = call.withArguments(keeper.copyOfArguments(call.arguments()));
-          Object result = new Attempt(fresh, retries, true).run(next);
+          Object result = new Attempt(fresh, retries, rule, !rule.runsOnce()).run(next);
           return call.delivery().acceptsHeldReply()
               ? whenApplied(method, result, retries.last(name()))
               : result;
@@ -112,13 +115,19 @@ final class Coordinator {
         nanos -> lendTurn(nanos, retries));
   }
 
+  /** Each attempt gets copies of the arguments, so only the annotation can prevent a repetition. */
+  private RepetitionRule ruleOf(Method method) {
+    RepetitionRule rule = new RepetitionRule(method, node.formats(), Optional::empty);
+    if (!UnitRules.repeats(child.bean().type(), method)) {
+      rule.runOnce(UnitLog.LOG.declaredOnce(UnitLog.nameOf(method)));
+    }
+    return rule;
+  }
+
   /** Returns whether the call can make another attempt in this activation. */
   private boolean lendTurn(long pauseNanos, Retries retries) {
     UnitId lost = retries.last(name());
-    return child
-            .calls()
-            .lendTurn(
-                pauseNanos, other -> !UnitProtocol.mustAbort(other, lost), retries.nanosLeft())
+    return child.calls().lendTurn(pauseNanos, other -> other.precedes(lost), retries.nanosLeft())
         && child.isRunning()
         && !child.isTerminating();
   }
@@ -154,11 +163,12 @@ final class Coordinator {
   @Nullable
   Object attemptReminder(Invocation call, CallFilter.Next next)
       throws IllegalAccessException, InvocationTargetException {
+    RepetitionRule rule = ruleOf(call.method());
     Retries retries =
-        new Retries(node.deadlineNanos(child.bean().type(), call.method()), lostByReminder);
+        new Retries(node.deadlineNanos(child.bean().type(), call.method()), lostByReminder, rule);
     lostByReminder = 0;
     try {
-      return new Attempt(call, retries, false).run(next);
+      return new Attempt(call, retries, rule, false).run(next);
     } catch (UnitConflictException conflict) {
       lostByReminder = retries.last(name()).began();
       throw conflict;
@@ -189,6 +199,7 @@ final class Coordinator {
     private final Invocation call;
     private final Method method;
     private final Retries retries;
+    private final RepetitionRule rule;
     private final boolean lendsTurn;
     private Map<String, String> committed = Map.of();
     private @Nullable TaskMark tasks;
@@ -197,10 +208,11 @@ final class Coordinator {
     /** Ends the announcement of its change to readers; null if it has made none. */
     private @Nullable Runnable withdrawal;
 
-    Attempt(Invocation call, Retries retries, boolean lendsTurn) {
+    Attempt(Invocation call, Retries retries, RepetitionRule rule, boolean lendsTurn) {
       this.call = call;
       this.method = call.method();
       this.retries = retries;
+      this.rule = rule;
       this.lendsTurn = lendsTurn;
     }
 
@@ -216,6 +228,12 @@ final class Coordinator {
           | RuntimeException
           | Error failed) {
         failure = failed;
+        if (begun != null) {
+          rule.checkAfter(
+              failed instanceof InvocationTargetException thrown
+                  ? thrown.getTargetException()
+                  : failed);
+        }
         throw failed;
       } finally {
         if (begun != null) {
@@ -250,12 +268,7 @@ final class Coordinator {
       if (!child.isRunning()) {
         abortOnceOverdue();
       }
-      child
-          .mailbox()
-          .reserve(new Reservation(
-              none -> false,
-              other -> UnitProtocol.mustAbort(other, id),
-              holder -> lendsTurn && holder.equals(id)));
+      child.mailbox().reserve(new Reservation(id, false, lendsTurn));
       committed = values.committed();
     }
 
@@ -298,6 +311,7 @@ final class Coordinator {
     /** The unit needs no further lock, so any other one may wait for it. */
     private void decide() {
       if (!scope().isSealed()) {
+        retries.forceRepetition(scope(), node);
         if (!scope().footprint().observations().isEmpty()) {
           // Two units that each read the other's coordinator must not both pass their checks.
           withdrawal = child

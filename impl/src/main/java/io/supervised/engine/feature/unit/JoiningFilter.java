@@ -25,7 +25,9 @@ record JoiningFilter(CallSender sender, CallChains chains) implements OutgoingFi
       if (call.plan().returnsStage()) {
         sender.checkDetached(call.child());
       }
-      return unit.runsIn(call.child()) ? callItself(unit, call) : join(unit, call, next);
+      return unit.runsIn(call.child())
+          ? callItself(unit, call)
+          : join(unit, unit.join(call.child()), call, next);
     } catch (Throwable thrown) {
       Throwable failure = unit.callFailed(thrown);
       chains.markPropagating(failure);
@@ -43,14 +45,21 @@ record JoiningFilter(CallSender sender, CallChains chains) implements OutgoingFi
     return sender.callInPlace(call, unit::instanceFor);
   }
 
-  private static @Nullable Object join(UnitScope unit, OutgoingCall call, Next next)
-      throws Throwable {
-    JoinedCall joined = unit.join(call.child());
+  private static @Nullable Object join(
+      UnitScope unit, JoinedCall joined, OutgoingCall call, Next next) throws Throwable {
+
     OutgoingCall limited = call.copyingWithin(Duration.ofMillis(joined.millisLeft()));
     try {
       Object reply = next.call(limited.with(call.headers().joining(joined)));
       return unit.count(Vote.decode(call.child(), requireNonNull(reply)));
     } catch (UnitConflictException conflict) {
+      if (conflict.isBeforeCall() && unit.beginsToWait()) {
+        return join(
+            unit,
+            new JoinedCall(joined.id(), joined.opens(), unit.timeLeft().toMillis(), true, true),
+            call,
+            next);
+      }
       throw unit.refusedBy(call.child(), conflict);
     }
   }

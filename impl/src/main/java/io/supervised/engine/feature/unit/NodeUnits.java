@@ -2,6 +2,7 @@ package io.supervised.engine.feature.unit;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Futures;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The services that the units of work of one node share: transport, timers and counters. Thread-safe. */
@@ -64,6 +66,8 @@ public final class NodeUnits {
   private final EntityRecords records;
   private final ClaimCluster claims;
   private final Hazards hazards;
+  private final FormatGate formats;
+  private final BooleanSupplier repeatsUnits;
 
   /** Whether an entity can run on both sides of a network partition. */
   private final boolean severalOwners;
@@ -76,12 +80,16 @@ public final class NodeUnits {
       EntityRecords records,
       ClaimCluster claims,
       Hazards hazards,
+      FormatGate formats,
+      BooleanSupplier repeatsUnits,
       boolean severalOwners) {
     this.threads = threads;
     this.transport = transport;
     this.records = records;
     this.claims = claims;
     this.hazards = hazards;
+    this.formats = formats;
+    this.repeatsUnits = repeatsUnits;
     this.severalOwners = severalOwners;
   }
 
@@ -99,6 +107,15 @@ public final class NodeUnits {
 
   Hazards hazards() {
     return hazards;
+  }
+
+  FormatGate formats() {
+    return formats;
+  }
+
+  /** Whether a test wants each repeatable unit to be repeated once. */
+  boolean repeatsUnits() {
+    return repeatsUnits.getAsBoolean();
   }
 
   ClaimCluster claims() {

@@ -2,6 +2,7 @@ package io.supervised.engine.feature.unit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.UnitOfWork;
 import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.unit.UnitConflictException;
@@ -11,6 +12,7 @@ import io.supervised.engine.feature.unit.Footprint.Kind;
 import io.supervised.engine.feature.unit.Footprint.Note;
 import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
@@ -108,17 +110,21 @@ final class OptimisticReads {
 
   /**
    * Empty if the lookup must lock its entity. A lock would construct an absent entity, so it is taken only if another
-   * unit is creating that entity.
+   * unit is creating that entity, or if this one runs once and could not survive a failed check.
    */
   Optional<Observation> read(
       UnitScope unit, String entity, boolean withState, Predicate<String> isItsBean) {
-    if (unit.entities().contains(entity) || node.records().isCaller(entity)) {
+    List<String> held = unit.entities();
+    if (held.contains(entity)
+        || node.records().isCaller(entity)
+        || (unit.runsOnce() && held.size() < UnitOfWork.MAX_ENTITIES)) {
       return Optional.empty();
     }
     own.add(entity);
-    boolean locks = locksAll
-        || contested.contains(entity)
-        || (hasCostlyLookups() && locksFirst(prefixOf(entity), entity));
+    boolean locks = !unit.runsOnce()
+        && (locksAll
+            || contested.contains(entity)
+            || (hasCostlyLookups() && locksFirst(prefixOf(entity), entity)));
     Optional<Observation> answer = observe(unit, entity, withState, isItsBean)
         .filter(seen -> !isChangedBy(unit, seen))
         .filter(seen -> !locks || (seen.found().isEmpty() && seen.changer().isEmpty()));

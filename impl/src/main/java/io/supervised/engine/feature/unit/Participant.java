@@ -129,11 +129,7 @@ final class Participant {
 
   private void begin(UnitLock lock, long waitNanos) {
     hold = new Hold(lock, waitNanos, child.isTerminating());
-    child
-        .mailbox()
-        .reserve(new Reservation(
-            id -> id.equals(lock.id()) && !lock.isInherited(),
-            id -> UnitProtocol.mustAbort(id, lock.id())));
+    child.mailbox().reserve(new Reservation(lock.id(), !lock.isInherited(), false));
   }
 
   /** Runs a joined call in the entity's turn. Returns its vote, or a stage of that, once the intent is replicated. */
@@ -142,11 +138,7 @@ final class Participant {
     Delivery call = invocation.delivery();
     Method method = invocation.method();
     JoinedCall joined = requireNonNull(call.joins());
-    UnitScope scope = new UnitScope(
-        joined.id(),
-        TaskClock.current().nanoTime() + TimeUnit.MILLISECONDS.toNanos(joined.millisLeft()),
-        new OptimisticReads(node, joined),
-        null);
+    UnitScope scope = new UnitScope(joined, node);
     boolean creates = !context.creation().permitsWrites()
         && CreatingMethods.existIn(child.bean().type())
         && !RecordMethods.declares(method);

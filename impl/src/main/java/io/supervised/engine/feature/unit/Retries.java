@@ -24,21 +24,27 @@ final class Retries {
   private static final long PAUSE_NANOS_PER_RIVAL = TimeUnit.MILLISECONDS.toNanos(32);
 
   private final long began;
+
   private final UUID unit = new UUID(
       TaskClock.current().random().nextLong(), TaskClock.current().random().nextLong());
   private final long start = TaskClock.current().nanoTime();
   private final long limitNanos;
+  /** Null for the claims of a call outside units. */
+  private final @Nullable RepetitionRule rule;
+
   private int attempts;
+
+  /** Whether the method has run before this attempt, perhaps in another activation. */
+  private boolean repeated;
+
   private @Nullable UnitScope scope;
   private @Nullable OptimisticReads reads;
   private Contention.@Nullable Rivals rivals;
 
-  Retries(long limitNanos) {
-    this(limitNanos, 0);
-  }
-
   /** Takes over the age of earlier attempts, unless {@code began}, in epoch milliseconds, is 0. */
-  Retries(long limitNanos, long began) {
+  Retries(long limitNanos, long began, @Nullable RepetitionRule rule) {
+    this.rule = rule;
+    this.repeated = began != 0;
     this.began = began == 0 ? TaskClock.current().now().toEpochMilli() : began;
     this.limitNanos = limitNanos - Math.min(limitNanos / 10, MAX_MARGIN_NANOS);
   }
@@ -106,16 +112,31 @@ final class Retries {
   /** Begins the next attempt. */
   UnitScope next(String coordinator, NodeUnits node) {
     attempts++;
+    repeated |= scope != null;
     if (reads == null) {
       reads = new OptimisticReads(node, () -> 1 - (double) nanosLeft() / limitNanos);
     }
-    scope = new UnitScope(last(coordinator), start + limitNanos, reads, failed -> {
+    scope = new UnitScope(last(coordinator), start + limitNanos, reads, rule, failed -> {
       node.countAbort(null);
       node.abort(failed.id(), failed.entities());
       attempts++;
       return last(coordinator);
     });
     return scope;
+  }
+
+  /**
+   * Ends the first attempt with a conflict if a test asks for that, so that a method which cannot run twice fails
+   * without contention. Called before the attempt is sealed. A unit whose second attempt might miss the deadline is spared.
+   */
+  void forceRepetition(UnitScope attempt, NodeUnits node) {
+    if (node.repeatsUnits()
+        && !repeated
+        && !attempt.runsOnce()
+        && nanosLeft() > limitNanos / 3 * 2) {
+      throw attempt.failed(
+          UnitConflictException.interrupted("the test kit repeats each unit once"));
+    }
   }
 
   UnitId last(String coordinator) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.unit;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallSender;
@@ -8,6 +9,7 @@ import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.feature.unique.ClaimCluster;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
+import java.util.function.BooleanSupplier;
 
 /** The units of work that a node coordinates, and the roles of its children in them. */
 public record UnitFeature(NodeUnits units, UnitRoles roles) {
@@ -15,6 +17,7 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
   /**
    * Connects units of work to a node.
    *
+   * @param repeatsUnits whether a test wants each repeatable unit to be repeated once
    * @param available whether children run on both sides of a network partition
    */
   public static UnitFeature install(
@@ -25,6 +28,8 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
       RegistrarClient registrars,
       ClaimCluster claims,
       Hazards hazards,
+      FormatGate formats,
+      BooleanSupplier repeatsUnits,
       boolean available) {
     CallSender sender = router.sender();
     NodeUnits units = new NodeUnits(
@@ -33,6 +38,8 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
         new ClusterRecords(operations, registrars, router),
         claims,
         hazards,
+        formats,
+        repeatsUnits,
         available);
     UnitRoles roles = new UnitRoles(units);
     roles.attachTo(host);

@@ -4,8 +4,11 @@ import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.UnitAbortedException;
 import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.child.unit.UnitConflictException;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collection;
 import org.jboss.logging.BasicLogger;
@@ -184,9 +187,63 @@ public interface UnitLog extends BasicLogger {
   IllegalStateException keyOnOwnStub(String entity);
 
   @Message(
-      id = 8230,
+      id = 8257,
       value =
-          "The call to entity '%s' did not run, because its stub belongs to a unit of work on another thread, which is rolled back."
-              + " Make the calls of a unit on its own thread, and let other code get its own stub")
-  NotExecutedException otherThread(String entity);
+          "%s has repeat = false, but a participant calls it in a unit of work that may be repeated, so that unit is rolled back."
+              + " Set repeat = false on the method that begins the unit")
+  IllegalStateException onceInRepeatedUnit(String method);
+
+  @Message(
+      id = 8610,
+      value =
+          "%s was rolled back and has changed no entity. It cannot run again, because %s. The attempt ended with: %s")
+  UnitAbortedException aborted(String method, String obstacle, String failure);
+
+  /** A conflict is an internal exception, so only its text reaches the caller. */
+  static UnitAbortedException aborted(Method method, String obstacle, Throwable failure) {
+    boolean conflict = failure instanceof UnitConflictException;
+    UnitAbortedException aborted = LOG.aborted(
+        nameOf(method),
+        obstacle,
+        conflict ? String.valueOf(failure.getMessage()) : failure.toString());
+    if (!conflict) {
+      aborted.initCause(failure);
+    }
+    return aborted;
+  }
+
+  static String nameOf(Method method) {
+    return method.getDeclaringClass().getName() + "." + method.getName() + "()";
+  }
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "%s has repeat = false. Call the entities of all units in the same order, or repeat the call with new arguments")
+  String declaredOnce(String method);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "its caller's transaction would keep the rows of both attempts. Repeat the whole transaction, or give a unit that"
+              + " needs no rows the transaction type NOT_SUPPORTED")
+  String inTransaction();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "its parameter %s is not a value: it has %s. Pass only values, or repeat the call with new arguments")
+  String notValue(String parameter, String part);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "its parameter %s has changed. Return a result instead of changing the argument, or set @UnitOfWork(repeat = false)")
+  String changedArgument(String parameter);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "its parameter %s has changed. Change a copy, or put the retry or fallback on a caller that creates the argument")
+  String changedBeforeRetry(String parameter);
 }

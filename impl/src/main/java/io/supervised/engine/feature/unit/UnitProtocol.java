@@ -1,6 +1,5 @@
 package io.supervised.engine.feature.unit;
 
-import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unit.Verdict;
 
 /**
@@ -31,14 +30,6 @@ public final class UnitProtocol {
   }
 
   private UnitProtocol() {}
-
-  /**
-   * Whether a unit must abort instead of waiting for the holder of an entity. Only an older unit waits, so no cycle
-   * forms; a retry keeps its age, so each unit becomes the oldest.
-   */
-  public static boolean mustAbort(UnitId caller, UnitId holder) {
-    return !caller.precedes(holder);
-  }
 
   /**
    * The answer to a participant in doubt.

@@ -5,6 +5,7 @@ import io.supervised.Run;
 import io.supervised.UnitOfWork;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.BeanAnnotations;
+import io.supervised.engine.base.stub.ClassCache;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -15,13 +16,30 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Determines which beans and methods can take part in units of work. */
 public final class UnitRules {
 
+  private static final ClassCache<Map<Method, Boolean>> REPEATS =
+      new ClassCache<>(bean -> new ConcurrentHashMap<>());
+
   private UnitRules() {}
+
+  /** The value of {@link UnitOfWork#repeat} for a unit of an entity. */
+  static boolean repeats(Class<?> entity, Method unit) {
+    return REPEATS
+        .get(entity)
+        .computeIfAbsent(
+            unit,
+            first -> Declarations.of(entity, unit)
+                .onMethodOrType(UnitOfWork.class)
+                .orElseGet(() -> entity.getAnnotation(UnitOfWork.class))
+                .repeat());
+  }
 
   /** Throws if a child cannot keep a lock or a decision, or cannot undo a unit. */
   static void checkTakesPart(String child, SupervisedBean bean, CallModes modes) {

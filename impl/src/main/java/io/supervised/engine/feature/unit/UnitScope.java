@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.OutcomeUnknownException;
 import io.supervised.UnitOfWork;
-import io.supervised.engine.base.stub.CallGuard;
 import io.supervised.engine.base.thread.TaskClock;
 import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.child.activation.LiveChild;
@@ -65,8 +64,11 @@ public final class UnitScope {
   /** Aborts the attempt, and returns the id of the next one; null if another method has begun the unit. */
   private final @Nullable Function<UnitScope, UnitId> successor;
 
-  /** Null unless the method is known to call entities on other threads. */
-  private volatile @Nullable UnitStubs stubs;
+  /** Null if another method has begun the unit. */
+  private final @Nullable RepetitionRule rule;
+
+  /** Whether the call of a participant has said that its unit runs once. */
+  private boolean joinedWaiting;
 
   private UnitId id;
   private @Nullable Throwable failure;
@@ -93,11 +95,24 @@ public final class UnitScope {
       UnitId id,
       long deadline,
       OptimisticReads reads,
+      @Nullable RepetitionRule rule,
       @Nullable Function<UnitScope, UnitId> successor) {
+    this.rule = rule;
     this.reads = reads;
     this.successor = successor;
     this.id = id;
     this.deadline = deadline;
+  }
+
+  /** The scope of a joined call at its participant. */
+  UnitScope(JoinedCall call, NodeUnits node) {
+    this(
+        call.id(),
+        TaskClock.current().nanoTime() + TimeUnit.MILLISECONDS.toNanos(call.millisLeft()),
+        new OptimisticReads(node, call),
+        null,
+        null);
+    this.joinedWaiting = call.waits();
   }
 
   /** Null unless the running task is a method in a unit. */
@@ -179,27 +194,17 @@ public final class UnitScope {
     }
   }
 
-  /** Ties the references that the running task obtains to its unit; null unless that admits other threads. */
-  public static @Nullable CallGuard guard() {
-    UnitScope scope = CURRENT.ofThread(); // spares the other units the search of the stack
-    return scope == null || scope.stubs == null || current() == null ? null : scope.stubs;
+  /** Whether the unit is known to run once, so that its lookups must lock their entities. */
+  boolean runsOnce() {
+    return rule == null ? joinedWaiting : rule.runsOnce();
   }
 
-  /** Lets other threads join through the stubs that this method obtains from now on. */
-  public void admitOtherThreads() {
-    if (stubs == null) {
-      stubs = new UnitStubs(this);
-    }
+  /** As {@link RepetitionRule#beginsToWait}. Only the method that has begun the unit can compare its arguments. */
+  boolean beginsToWait() {
+    return rule != null && rule.beginsToWait();
   }
 
-  private void endStubs(boolean failed) {
-    UnitStubs admitted = stubs;
-    if (admitted != null) {
-      admitted.end(failed);
-    }
-  }
-
-  /** Makes calls as a part of this method, on another thread or after its end. */
+  /** Makes calls as a part of this method, after its end. */
   <V extends @Nullable Object> V include(Supplier<V> calls) {
     return CURRENT.<V, RuntimeException, RuntimeException>with(this, calls::get);
   }
@@ -243,7 +248,7 @@ public final class UnitScope {
       Object result =
           CURRENT.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
               this, method::invoke);
-      endStubs(failure() != null);
+
       throwIfFailed();
       returned = true;
       return result;
@@ -259,10 +264,7 @@ public final class UnitScope {
       }
       throw thrown;
     } finally {
-      endStubs(true);
-      synchronized (this) { // a call from another thread may be joining
-        reads.methodEnded(returned);
-      }
+      reads.methodEnded(returned);
     }
   }
 
@@ -302,9 +304,18 @@ public final class UnitScope {
   /**
    * Runs a {@link UnitOfWork} method that the container intercepts within this unit. Its changes cannot be rolled back
    * alone, so an exception after a change makes the whole unit fail, even if the caller catches it.
+   *
+   * @param repeat as the method's annotation says
    */
-  public @Nullable Object nest(boolean ofEntity, Method method, Callable<@Nullable Object> body)
+  public @Nullable Object nest(
+      boolean ofEntity, Method method, boolean repeat, Callable<@Nullable Object> body)
       throws Exception {
+    if (!repeat && !probing && !runsOnce()) {
+      if (rule == null) { // a failed call could not report it to the method that repeats the unit
+        throw failed(UnitLog.LOG.onceInRepeatedUnit(UnitLog.nameOf(method)));
+      }
+      rule.runOnce(UnitLog.LOG.declaredOnce(UnitLog.nameOf(method)));
+    }
     if (probing || entersCalledMethod(ofEntity, method)) {
       return body.call();
     }
@@ -357,7 +368,7 @@ public final class UnitScope {
       if (!atStart || successor == null || isSealed() || hasChangedOwnState()) {
         return !hasChanged();
       }
-      endStubs(true);
+
       restart(successor.apply(UnitScope.this));
       footprint.addAll(notes, null);
       return true;
@@ -366,7 +377,7 @@ public final class UnitScope {
 
   private synchronized void restart(UnitId next) {
     id = next;
-    stubs = stubs == null ? null : new UnitStubs(this);
+
     footprint = new Footprint();
     failure = null;
     failedForGood = false;
@@ -426,7 +437,12 @@ public final class UnitScope {
     }
     firstContact = !entities.contains(entity);
     add(entity);
-    return new JoinedCall(id, opens, timeLeft().toMillis(), reads.locksInParticipants());
+    return new JoinedCall(
+        id,
+        opens,
+        timeLeft().toMillis(),
+        runsOnce() || reads.locksInParticipants(),
+        rule == null ? joinedWaiting : rule.waits());
   }
 
   private void add(String entity) {

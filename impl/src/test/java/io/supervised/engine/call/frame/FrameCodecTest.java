@@ -67,7 +67,9 @@ class FrameCodecTest {
         new CallFrame.UnitProbe(
             new Probe(HERE, 7, List.of("left"), CALL),
             new UnitId("right", 1, new UUID(2, 3), 4),
-            true),
+            true,
+            false),
+        new CallFrame.ChangesOthers(CALL),
         new CallFrame.GiveWay(7, List.of("left", "right")),
         new Deadlocked(CALL, "left -> left"),
         new Interest(5, "order/1", "version"),

@@ -2,6 +2,7 @@ package io.supervised.engine.call.location;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.member.NodeId;
 import java.util.Optional;
@@ -38,5 +39,10 @@ public interface PlainLocations extends ChildLocations {
   @Override
   default boolean mayBeUnstarted(String child) {
     return false;
+  }
+
+  @Override
+  default FormatGate formats() {
+    return () -> FormatGate.CURRENT;
   }
 }

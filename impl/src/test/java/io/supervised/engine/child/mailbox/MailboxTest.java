@@ -78,14 +78,14 @@ class MailboxTest {
   @Test
   void the_unit_that_holds_a_full_mailbox_can_continue() {
     UnitId holder = new UnitId("coordinator", 0, new UUID(0, 0), 1);
-    mailbox.reserve(new Reservation(holder::equals, other -> false));
+    mailbox.reserve(new Reservation(holder, true, false));
     for (String name : List.of("one", "two", "three", "four")) {
       mailbox.add(call(name));
     }
     mailbox.add(new Call("joined", () -> {}) {
       @Override
       public JoinedCall joins() {
-        return new JoinedCall(holder, false, 1, false);
+        return new JoinedCall(holder, false, 1, false, false);
       }
     });
     threads.forEach(Runnable::run);
@@ -142,7 +142,8 @@ class MailboxTest {
   }
 
   private static JoinedCall unit(long began, boolean opens) {
-    return new JoinedCall(new UnitId("coordinator", began, new UUID(0, 0), 1), opens, 1, false);
+    return new JoinedCall(
+        new UnitId("coordinator", began, new UUID(0, 0), 1), opens, 1, false, false);
   }
 
   private Call yielding(String name, @Nullable JoinedCall joined) {

@@ -43,6 +43,7 @@ class Journal {
       100_000,
       References.NONE);
   static final Method COORDINATE = method("coordinate", int.class);
+  static final Method COORDINATE_ONCE = method("coordinateOnce", int.class);
   static final Method RUN_ALONE = method("runAlone", int.class);
   static final Method PARTICIPATE = method("participate", int.class, int.class);
 
@@ -99,6 +100,12 @@ class Journal {
     Attempt attempt = history.begin(operation, node);
     apply(attempt, 0);
     complete(attempt, 1, node, history);
+  }
+
+  @Creates
+  @UnitOfWork(repeat = false)
+  void coordinateOnce(int operation) {
+    coordinate(operation);
   }
 
   @Creates

@@ -27,7 +27,8 @@ class OptimisticReadsTest {
   private static final Method METHOD = Runnable.class.getMethods()[0];
 
   private final VirtualTime time = new VirtualTime(1);
-  private final NodeUnits node = new NodeUnits(null, null, new Prices(), null, null, false);
+  private final NodeUnits node =
+      new NodeUnits(null, null, new Prices(), null, null, null, null, false);
   private final List<String> events = new ArrayList<>();
   private boolean changing = true;
   private boolean heldElsewhere;
@@ -158,7 +159,7 @@ class OptimisticReadsTest {
   }
 
   private void run(long millis, Consumer<UnitScope> lookups) {
-    Retries retries = new Retries(TimeUnit.SECONDS.toNanos(5));
+    Retries retries = new Retries(TimeUnit.SECONDS.toNanos(5), 0, null);
     try {
       retries.repeat(
           node.contention(),

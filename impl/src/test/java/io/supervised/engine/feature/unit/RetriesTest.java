@@ -7,6 +7,7 @@ import io.supervised.OverloadedException;
 import io.supervised.engine.base.thread.TaskClock;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.child.mailbox.Reservation;
 import io.supervised.engine.child.unit.UnitConflictException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -64,7 +65,7 @@ class RetriesTest {
   }
 
   private void run(long holdMillis) {
-    Retries retries = new Retries(DEADLINE);
+    Retries retries = new Retries(DEADLINE, 0, null);
     try {
       retries.repeat(
           contention, () -> attempt(retries.next("coordinator", null), holdMillis), nanos -> {
@@ -98,9 +99,7 @@ class RetriesTest {
       return true;
     }
     Waiter waiter = new Waiter(id, new CompletableFuture<>());
-    return !UnitProtocol.mustAbort(id, holder)
-        && waiters.add(waiter)
-        && Waits.join(waiter.granted());
+    return !givesWay(id, holder) && waiters.add(waiter) && Waits.join(waiter.granted());
   }
 
   private void unlock() {
@@ -108,8 +107,12 @@ class RetriesTest {
     holder = next == null ? null : next.id();
     if (next != null) {
       next.granted().complete(true);
-      waiters.removeIf(
-          each -> UnitProtocol.mustAbort(each.id(), holder) && each.granted().complete(false));
+      waiters.removeIf(each -> givesWay(each.id(), holder) && each.granted().complete(false));
     }
+  }
+
+  private static boolean givesWay(UnitId caller, UnitId holder) {
+    return new Reservation(holder, false, false).conflictOf(caller, false)
+        == Reservation.Conflict.GIVE_WAY;
   }
 }

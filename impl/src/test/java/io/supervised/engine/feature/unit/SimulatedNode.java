@@ -15,16 +15,21 @@ import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.child.mailbox.Reservation;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.child.unit.Verdict;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.feature.unit.UnitHistory.Invariant;
+import io.supervised.engine.feature.unit.UnitSimulation.Mutant;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,11 +37,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A real host of children on simulated threads, and its network, which delays, reorders and loses messages. */
 final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
 
   private static final int MAILBOX = 100;
+  private static final long PROBE_MILLIS = 200;
 
   final ChildHost host;
   final NodeUnits units;
@@ -55,7 +62,8 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
     this.host = new ChildHost(
         MAILBOX, threads, () -> true, listener, world.time.withZone(ZoneOffset.UTC), Journal.CODEC);
     this.claims = new SimulatedClaims(world, this);
-    this.units = new NodeUnits(threads, this, this, claims, new Hazards(true), false);
+    this.units = new NodeUnits(
+        threads, this, this, claims, new Hazards(true), world::level, () -> false, false);
     new UnitRoles(units).attachTo(host);
   }
 
@@ -172,7 +180,7 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
     return new Call(entity, method, arguments, key, null, world.deadline()).await();
   }
 
-  private final class Call implements Delivery {
+  final class Call implements Delivery {
     private final String entity;
     private final Method method;
     private final Object[] arguments;
@@ -181,6 +189,11 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
     private final Instant deadline;
     private final CompletableFuture<Object> reply;
     private SimulatedNode receiver;
+
+    /** The activation in whose mailbox it waits; null if there is none. */
+    private SimulatedEntity.Activation queuedAt;
+
+    private boolean gaveWay;
 
     Call(
         String entity,
@@ -200,16 +213,84 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
 
     Object await() {
       send();
+      world.calls.add(this);
+      if (joined != null && joined.waits() && !joined.opens() && world.mutant != Mutant.NO_PROBE) {
+        probeLater();
+      }
       try {
         return Waits.join(reply);
       } catch (CompletionException failed) {
         throw failed.getCause() instanceof RuntimeException thrown ? thrown : failed;
+      } finally {
+        world.calls.remove(this);
       }
+    }
+
+    private void probeLater() {
+      world.time.after(PROBE_MILLIS, () -> {
+        if (!reply.isDone()) {
+          probe(this, List.of());
+          probeLater();
+        }
+      });
+    }
+
+    /** Carries a probe along this call, as the deadlock detector does. Each of its steps can be late or lost. */
+    private void probe(Call origin, List<String> path) {
+      if (path.contains(entity)) {
+        return;
+      }
+      List<String> longer = Stream.concat(path.stream(), Stream.of(entity)).toList();
+      transmit(() -> {
+        Reservation lock = queuedAt == null ? null : queuedAt.child.mailbox().reservation();
+        Reservation.Conflict conflict =
+            lock == null ? Reservation.Conflict.WAIT : lock.conflictOf(origin.joined.id(), true);
+        if (conflict == Reservation.Conflict.WAIT_AND_PROBE) {
+          receiver.transmit(() -> List.copyOf(world.calls).stream()
+              .filter(call -> call.joined != null && call.joined.id().equals(lock.holder()))
+              .forEach(call -> call.probe(origin, longer)));
+        } else if (conflict == Reservation.Conflict.GIVE_WAY && origin != this) {
+          receiver.transmit(origin::giveWay);
+        }
+      });
+    }
+
+    private void giveWay() {
+      if (queuedAt != null) {
+        world.history.check(
+            Invariant.PROGRESS,
+            world.hasAftereffects() || isInCycle(),
+            () -> joined + " gives way without a deadlock");
+        world.history.deadlocked(joined.id());
+        queuedAt = null;
+        gaveWay = true;
+        ended(null, new UnitConflictException("deadlocked"));
+      }
+    }
+
+    /** Follows the waits of all nodes at one moment, which no probe can. */
+    private boolean isInCycle() {
+      return Stream.iterate(blocker(), Objects::nonNull, Call::blocker)
+          .limit(world.calls.size())
+          .anyMatch(this::equals);
+    }
+
+    /** The queued call of the unit for which this one waits. */
+    private Call blocker() {
+      Reservation lock = queuedAt.child.mailbox().reservation();
+      return world.calls.stream()
+          .filter(call -> lock != null
+              && call.queuedAt != null
+              && call.joined != null
+              && call.joined.id().equals(lock.holder()))
+          .findFirst()
+          .orElse(null);
     }
 
     private void send() {
       deliver(entity, reply, at -> {
         receiver = at.node;
+        queuedAt = at;
         at.child.calls().enqueue(this);
       });
     }
@@ -251,9 +332,10 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
 
     @Override
     public void perform(InstanceFactory.Instance instance) {
-      if (reply.isDone() && joined == null) {
-        return; // a joined call may still arrive after its unit has ended
+      if (gaveWay || (reply.isDone() && joined == null)) {
+        return; // a joined call may still arrive after its unit has ended, unless it has given way
       }
+      queuedAt = null;
       try {
         Object result = instance.invoke(method, arguments);
         if (result instanceof CompletionStage<?> held) {
@@ -278,6 +360,10 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
 
     @Override
     public void refuse(Refusal reason) {
+      if (gaveWay) {
+        return;
+      }
+      queuedAt = null;
       if (reason == Refusal.CONFLICT) {
         ended(null, new UnitConflictException("held"));
       } else {

@@ -23,8 +23,8 @@ class UnitGoldenTest {
 
   private static final GoldenFile UNITS = new GoldenFile("units");
   private static final UnitId ID = new UnitId("account/zoë a", 1, new UUID(2, 3), 4);
-  private static final CallHeaders JOINED =
-      new CallHeaders(null, new JoinedCall(ID, true, 5, false), List.of("name", "value"), true);
+  private static final CallHeaders JOINED = new CallHeaders(
+      null, new JoinedCall(ID, true, 5, false, false), List.of("name", "value"), true);
   private static final List<Claim> CLAIMS =
       List.of(new Claim(6, "user/ü b", ID), new Claim(7, "user/c", ID));
   private static final List<UnitRequest> REQUESTS = List.of(
@@ -43,7 +43,8 @@ class UnitGoldenTest {
           new Footprint.Note(Footprint.Kind.LOOKED_UP, "user/c", ""),
           new Footprint.Note(Footprint.Kind.REPLAYED, "user/b", "digest")));
 
-  private static final JoinedCall LOCKING = new JoinedCall(ID, false, 5, true);
+  private static final JoinedCall LOCKING = new JoinedCall(ID, false, 5, true, false);
+  private static final JoinedCall WAITING = new JoinedCall(ID, false, 5, true, true);
   private static final Vote OBSERVING = new Vote(
       "user/b",
       "result",
@@ -64,7 +65,8 @@ class UnitGoldenTest {
             line("unchanged", (List<?>) UNCHANGED.encode()),
             line("locking", LOCKING.text()),
             line("observing", (List<?>) OBSERVING.encode()),
-            line("claims", Claim.text(CLAIMS)))));
+            line("claims", Claim.text(CLAIMS)),
+            line("waiting", WAITING.text()))));
   }
 
   @Test
@@ -76,6 +78,7 @@ class UnitGoldenTest {
     assertThat(Claim.parse(text("claims"))).isEqualTo(CLAIMS);
     assertThat(Vote.decode("user/b", parts("unchanged"))).isEqualTo(UNCHANGED);
     assertThat(JoinedCall.parse(text("locking"))).isEqualTo(LOCKING);
+    assertThat(JoinedCall.parse(WAITING.text())).isEqualTo(WAITING);
     assertThat(Vote.decode("user/b", parts("observing"))).isEqualTo(OBSERVING);
     UnitScope caller = scope();
     assertThat(caller
@@ -97,6 +100,7 @@ class UnitGoldenTest {
         ID,
         System.nanoTime() + TimeUnit.HOURS.toNanos(1),
         new OptimisticReads(null, () -> 0),
+        null,
         null);
   }
 

@@ -8,6 +8,7 @@ import io.supervised.engine.feature.unit.Journal.Content;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** Records what the callers, methods and replicas of a simulation have seen, and checks the invariants of units. */
 final class UnitHistory {
 
-  /** The invariants U1 to U7 of docs/internals/design/entities.md, and that of unique values. */
+  /** The invariants U1 to U7 of docs/internals/design/entities.md, that of unique values, and that of units which run once. */
   enum Invariant {
     ATOMIC,
     NO_EARLY_ABORT,
@@ -30,7 +31,8 @@ final class UnitHistory {
     ONLY_COMMITS_VISIBLE,
     TRUE_OUTCOME,
     PROGRESS,
-    UNIQUE
+    UNIQUE,
+    RUNS_ONCE
   }
 
   record Violation(Invariant invariant, String fact) {}
@@ -42,8 +44,9 @@ final class UnitHistory {
    * A unit or an ordinary call, which its first entity decides.
    *
    * @param nested whether each participant calls the next one
+   * @param once whether it is a unit that must not be repeated
    */
-  record Operation(int number, List<Step> steps, boolean nested) {
+  record Operation(int number, List<Step> steps, boolean nested, boolean once) {
     String coordinator() {
       return steps.get(0).entity();
     }
@@ -94,6 +97,8 @@ final class UnitHistory {
   /** By the moment at which they held all their entities, which lies within the time of their operations. */
   private final List<Attempt> serialOrder = new ArrayList<>();
 
+  private final Set<Operation> deadlocked = new HashSet<>();
+
   private Violation first;
 
   /** The first one. A check does not throw, because the engine would take that for a failure of the application. */
@@ -107,8 +112,8 @@ final class UnitHistory {
     }
   }
 
-  Operation add(List<Step> steps, boolean nested) {
-    Operation operation = new Operation(operations.size(), steps, nested);
+  Operation add(List<Step> steps, boolean nested, boolean once) {
+    Operation operation = new Operation(operations.size(), steps, nested, once);
     succeededBefore.put(operation, List.copyOf(succeeded));
     operations.add(operation);
     return operation;
@@ -117,6 +122,11 @@ final class UnitHistory {
   Attempt begin(int operation, SimulatedNode node) {
     Attempt attempt = new Attempt(attempts.size(), operations.get(operation));
     attempt.coordinatedOn = node;
+    check(
+        Invariant.RUNS_ONCE,
+        !attempt.operation.once()
+            || attempts.stream().noneMatch(each -> each.operation.equals(attempt.operation)),
+        () -> "operation " + operation + " runs again");
     attempts.add(attempt);
     Optional.ofNullable(UnitScope.current())
         .ifPresent(unit -> byLabel.put(unit.id().label(), attempt));
@@ -194,6 +204,15 @@ final class UnitHistory {
               .anyMatch(item -> attempt(item).operation.equals(operation)),
           () -> entity + " lacks the successful operation " + operation.number());
     }
+  }
+
+  /** The probe of a unit has returned. */
+  void deadlocked(UnitId unit) {
+    deadlocked.add(byLabel.get(unit.label()).operation);
+  }
+
+  boolean hasDeadlocked(Operation operation) {
+    return deadlocked.contains(operation);
   }
 
   /** All its callers have learned that it has had no effect. */

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class UnitScopeTest {
-  private final UnitScope scope = new Retries(TimeUnit.DAYS.toNanos(1)).next("coordinator", null);
+  private final UnitScope scope =
+      new Retries(TimeUnit.DAYS.toNanos(1), 0, null).next("coordinator", null);
   private final RuntimeException refusal = new IllegalStateException("no lookup");
 
   @Test

@@ -3,13 +3,17 @@ package io.supervised.engine.feature.unit;
 import io.supervised.DuplicateValueException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.UnitAbortedException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.feature.unique.Claim;
 import io.supervised.engine.feature.unit.UnitHistory.Invariant;
 import io.supervised.engine.feature.unit.UnitHistory.Operation;
 import io.supervised.engine.feature.unit.UnitHistory.Step;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -24,7 +28,7 @@ import java.util.stream.IntStream;
 /**
  * One seeded schedule of units of work and ordinary calls, first with faults and then without. The activations,
  * mailboxes, commits, units and checks of unique values are those of the engine; only the time, the network, the
- * replicas and the registrars are simulated.
+ * replicas, the registrars and the way of the deadlock probes are simulated.
  */
 final class UnitSimulation {
 
@@ -44,7 +48,11 @@ final class UnitSimulation {
     /** The check of a lookup overlooks the change in a participant's intent. */
     UNSEEN_INTENT,
     /** It overlooks the change of a coordinator, which writes no intent. */
-    UNSEEN_COORDINATOR
+    UNSEEN_COORDINATOR,
+    /** A unit that runs once sends no probe. */
+    NO_PROBE,
+    /** It does not wait, as in a cluster of the previous format level. */
+    NO_WAITING
   }
 
   private static final int ENTITIES = 3;
@@ -59,6 +67,9 @@ final class UnitSimulation {
   /** Those that the registrars have granted. */
   final Set<Claim> claims = new LinkedHashSet<>();
 
+  /** The calls whose callers wait. */
+  final Set<SimulatedNode.Call> calls = new LinkedHashSet<>();
+
   private final Random random;
   private final SimulatedNode client;
 
@@ -67,7 +78,12 @@ final class UnitSimulation {
 
   private final boolean looksUp;
 
+  /** Whether half of the units run once. */
+  private final boolean mixesModes;
+
+  private Duration calmDeadline = Duration.ofSeconds(60);
   private boolean faulty = true;
+  private boolean rested;
   private int callers;
 
   UnitSimulation(long seed, Mutant mutant) {
@@ -76,6 +92,8 @@ final class UnitSimulation {
     this.mutant = mutant;
     this.assignsValues = random.nextBoolean();
     this.looksUp = seed % 3 == 2;
+    this.mixesModes =
+        seed % 2 == 1 && Set.of(Mutant.NONE, Mutant.NO_PROBE, Mutant.NO_WAITING).contains(mutant);
     this.entities = IntStream.range(0, ENTITIES)
         .mapToObj(id -> new SimulatedEntity(Journal.PREFIX + id, this))
         .toList();
@@ -91,16 +109,59 @@ final class UnitSimulation {
       }
       faulty = false;
       entities.forEach(SimulatedEntity::killReplaced);
-      if (awaitRest()) {
-        IntStream.range(0, 3).forEach(any -> submit());
+      rested = awaitRest();
+      if (rested) {
+        IntStream.range(0, mixesModes ? 5 : 3).forEach(any -> submit());
       }
-      if (awaitRest()) {
-        history.checkEnd();
-      }
-      client.alive = false;
-      entities.forEach(SimulatedEntity::killAll);
+      end();
     });
     return history;
+  }
+
+  /**
+   * Runs units without faults and without a pause, for longer than their deadline. All call the entities in the same
+   * order, so each must commit. One caller has one mode, and its rivals have the other.
+   */
+  UnitHistory runSaturated(boolean rivalsRunOnce) {
+    faulty = false;
+    calmDeadline = Duration.ofSeconds(15);
+    List<Step> steps = entities.stream()
+        .map(entity -> new Step(entity.name, true, null, List.of()))
+        .toList();
+    time.run(() -> {
+      entities.forEach(SimulatedEntity::start);
+      Instant end = time.instant().plus(calmDeadline).plusSeconds(5);
+      for (int caller = 0; caller < 4; caller++) {
+        boolean once = (caller > 0) == rivalsRunOnce;
+        callers++;
+        time.after(caller, () -> {
+          while (time.instant().isBefore(end)) {
+            Operation operation = history.add(steps, random.nextBoolean(), once);
+            var _ = isRefused(operation, callOf(operation, random.nextBoolean(), null));
+          }
+          callers--;
+        });
+      }
+      end();
+    });
+    return history;
+  }
+
+  private void end() {
+    if (awaitRest()) {
+      history.checkEnd();
+    }
+    client.alive = false;
+    entities.forEach(SimulatedEntity::killAll);
+  }
+
+  /** Whether a unit may still reach the short deadline that it got during the faults. */
+  boolean hasAftereffects() {
+    return !rested;
+  }
+
+  int level() {
+    return mutant == Mutant.NO_WAITING ? JoinedCall.WAITING_LEVEL - 1 : FormatGate.CURRENT;
   }
 
   private void takeFaultyStep() {
@@ -153,7 +214,7 @@ final class UnitSimulation {
 
   /** The deadline of an operation. */
   Duration deadline() {
-    return Duration.ofSeconds(faulty ? 4 : 60);
+    return faulty ? Duration.ofSeconds(4) : calmDeadline;
   }
 
   /** The time after which a node gives a reply up, as if it had learned that the receiver has left. */
@@ -181,21 +242,18 @@ final class UnitSimulation {
               .map(later -> later.name)
               .toList()));
     }
-    return history.add(steps, random.nextBoolean());
+    return history.add(
+        steps, random.nextBoolean(), mixesModes && length > 1 && random.nextBoolean());
   }
 
   private void submit() {
     Operation operation = newOperation();
-    Method method =
-        operation.steps().size() == 1 && operation.steps().get(0).lookups().isEmpty()
-            ? Journal.RUN_ALONE
-            : Journal.COORDINATE;
     int kind = random.nextInt(3);
-    CallIdentity key =
-        kind == 0 ? new CallIdentity.Keyed(new UUID(0, operation.number()), 0) : null;
-    Callable<Object> call = kind == 1
-        ? () -> runInBean(operation)
-        : () -> client.call(operation.coordinator(), key, method, operation.number());
+    // The second call with a key may run the method again.
+    CallIdentity key = kind == 0 && !operation.once()
+        ? new CallIdentity.Keyed(new UUID(0, operation.number()), 0)
+        : null;
+    Callable<Object> call = callOf(operation, kind == 1, key);
     int times = key == null ? 1 : 2;
     AtomicInteger unrefused = new AtomicInteger(times);
     for (int repetition = 0; repetition < times; repetition++) {
@@ -209,11 +267,23 @@ final class UnitSimulation {
     }
   }
 
+  private Callable<Object> callOf(Operation operation, boolean inBean, CallIdentity key) {
+    Method method =
+        operation.steps().size() == 1 && operation.steps().get(0).lookups().isEmpty()
+            ? Journal.RUN_ALONE
+            : operation.once() ? Journal.COORDINATE_ONCE : Journal.COORDINATE;
+    return inBean
+        ? () -> runInBean(operation)
+        : () -> client.call(operation.coordinator(), key, method, operation.number());
+  }
+
   private Object runInBean(Operation operation) throws Exception {
-    return new BeanUnit(client.units, Journal.class, Journal.COORDINATE).run(() -> {
-      Journal.complete(history.begin(operation.number(), client), 0, client, history);
-      return null;
-    });
+    ArgumentImages none = ArgumentImages.none(Journal.COORDINATE);
+    return new BeanUnit(client.units, Journal.class, Journal.COORDINATE)
+        .run(!operation.once(), false, none, () -> {
+          Journal.complete(history.begin(operation.number(), client), 0, client, history);
+          return null;
+        });
   }
 
   private boolean isRefused(Operation operation, Callable<Object> call) {
@@ -223,6 +293,12 @@ final class UnitSimulation {
       history.succeeded(operation);
       return false;
     } catch (DuplicateValueException taken) {
+      return true;
+    } catch (UnitAbortedException aborted) {
+      history.check(
+          Invariant.PROGRESS,
+          operation.once() && (mayFail || history.hasDeadlocked(operation)),
+          () -> "operation " + operation.number() + " has failed with " + aborted);
       return true;
     } catch (NotExecutedException | OutcomeUnknownException failed) {
       history.check(

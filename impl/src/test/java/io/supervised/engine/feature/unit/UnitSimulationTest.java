@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Units of work and unique values keep their invariants under faults, and each safeguard is necessary. */
 class UnitSimulationTest {
@@ -49,6 +50,25 @@ class UnitSimulationTest {
   void a_seed_determines_its_schedule() {
     assertThat(new UnitSimulation(1, Mutant.NONE).run())
         .hasToString(new UnitSimulation(1, Mutant.NONE).run().toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("simulation")
+  void neither_mode_starves_the_other(boolean rivalsRunOnce) {
+    assertThat(LongStream.range(0, Math.max(1, SCHEDULES / 50)))
+        .allSatisfy(seed -> assertThat(new UnitSimulation(seed, Mutant.NONE)
+                .runSaturated(rivalsRunOnce)
+                .violation())
+            .as("seed %d", seed)
+            .isEmpty());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NO_PROBE", "NO_WAITING"})
+  @Tag("proof")
+  void a_unit_that_runs_once_must_wait_and_find_its_deadlocks(Mutant mutant) {
+    assertThat(brokenInvariant(mutant)).contains(Invariant.PROGRESS);
   }
 
   @ParameterizedTest

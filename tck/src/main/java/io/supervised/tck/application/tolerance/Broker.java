@@ -7,6 +7,8 @@ import io.supervised.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,7 @@ public class Broker {
   Discounts discounts;
 
   private final Set<String> failed = ConcurrentHashMap.newKeySet();
+  private final Map<String, CompletableFuture<String>> attempts = new ConcurrentHashMap<>();
 
   @UnitOfWork
   @Retry
@@ -61,14 +64,25 @@ public class Broker {
     return CompletableFuture.completedFuture(from);
   }
 
+  /** The future is no argument of the unit, which would otherwise run once and wait. */
+  public void afterAttemptOf(String from, CompletableFuture<String> attempted) {
+    attempts.put(from, attempted);
+  }
+
   @UnitOfWork
   @CircuitBreaker(requestVolumeThreshold = 1, delay = 600_000)
-  public void guarded(String from, String to, CompletableFuture<String> attempted) {
+  public void guarded(String from, String to) {
     try {
       transfer(from, to);
     } finally {
-      attempted.complete(from);
+      Optional.ofNullable(attempts.remove(from)).ifPresent(attempted -> attempted.complete(from));
     }
+  }
+
+  @UnitOfWork(repeat = false)
+  @Deadline("1s")
+  public void once(String from, String to) {
+    transfer(from, to);
   }
 
   /** Keeps a fund locked, so that younger units have conflicts. */

@@ -3,6 +3,7 @@ package io.supervised.tck.application.tolerance;
 import io.supervised.Entities;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.UnitAbortedException;
 import io.supervised.tck.application.ToleranceCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,9 +36,15 @@ public class FundOffice implements ToleranceCommands {
       case "entity-fallback" -> funds.get(from).replaced(to);
       case "entity-breaker" -> whileLocked(to, released -> payAfterConflicts(from, to, released));
       case "bean-retry" -> broker.retried(from, to);
-      case "bean-argument" -> broker.discounted(from, to, new ArrayList<>(List.of(15)));
+      case "bean-argument" ->
+        expectAbort(() -> broker.discounted(from, to, new ArrayList<>(List.of(15))));
+      case "bean-once" -> whileLocked(to, released -> expectAbort(() -> broker.once(from, to)));
       case "bean-fallback" -> broker.replaced(from, to);
-      case "bean-breaker" -> whileLocked(to, released -> broker.guarded(from, to, released));
+      case "bean-breaker" ->
+        whileLocked(to, released -> {
+          broker.afterAttemptOf(from, released);
+          broker.guarded(from, to);
+        });
       case "bean-asynchronous" -> broker.later(from, to).toCompletableFuture().join();
       case "bean-key" -> {
         String key = UUID.randomUUID().toString();
@@ -50,6 +57,15 @@ public class FundOffice implements ToleranceCommands {
     funds.delete(from);
     funds.delete(to);
     return balances;
+  }
+
+  private static void expectAbort(Runnable unit) {
+    try {
+      unit.run();
+    } catch (UnitAbortedException expected) {
+      return;
+    }
+    throw new IllegalStateException("the unit has committed");
   }
 
   private void payAfterConflicts(String from, String to, CompletableFuture<String> released) {
