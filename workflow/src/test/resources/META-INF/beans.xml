@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <beans xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0" bean-discovery-mode="annotated">
   <scan>
-    <!-- A strict node refuses this workflow, so only its own test deploys it. -->
+    <!-- A node refuses these workflows, so only their own tests deploy them. -->
     <exclude name="io.supervised.workflow.TrapsTest$Forking"/>
+    <exclude name="io.supervised.workflow.HandlersAtDeploymentTest$Refused"/>
   </scan>
 </beans>

@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  *
  * <p>Annotate the first method that the message names, or the one that contains the reported statement. The annotation
  * has no effect on code that the node refuses even without {@code supervised.strict}, except for {@code SUPV08603},
- * {@code SUPV08609}, {@code SUPV08613} and {@code SUPV08616}.
+ * {@code SUPV08609}, {@code SUPV08613}, {@code SUPV08616}, {@code SUPV08752} and {@code SUPV08753}.
  * On a constructor of a supervised
  * bean, it accepts the findings about EJB annotations ({@code SUPV02810}, {@code SUPV02811}) for the whole bean.
  */

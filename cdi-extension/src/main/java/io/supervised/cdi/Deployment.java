@@ -308,6 +308,7 @@ final class Deployment {
   }
 
   private void inspect(List<SupervisedBean> configured, BeanManager container) {
+    problems.addAll(code.inspectWorkflows(beans.keySet()));
     CodeInspection.Findings found =
         code.inspect(beans.keySet(), units::has, adapter.interceptsSelfInvocation());
     problems.addAll(found.refusals());

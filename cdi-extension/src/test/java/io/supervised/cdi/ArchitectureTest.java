@@ -18,7 +18,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import io.supervised.cdi.hazard.ParallelArguments;
-import io.supervised.engine.base.stub.CleanUpCode;
+import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.MemberUseReader;
 import io.supervised.engine.base.stub.MethodCode;
 import io.supervised.engine.testing.MessageTextRule;
@@ -68,7 +68,7 @@ class ArchitectureTest {
       .resideOutsideOfPackage("io.supervised.cdi.hazard")
       .should()
       .dependOnClassesThat()
-      .belongToAnyOf(MemberUseReader.class, MethodCode.class, CleanUpCode.class);
+      .belongToAnyOf(MemberUseReader.class, MethodCode.class, ExceptionHandler.class);
 
   @ArchTest
   static final ArchRule the_container_is_never_looked_up = noClasses()

@@ -27,7 +27,7 @@ final class Journal {
   final @Nullable Object input;
   final List<String> context;
 
-  /** Only the last one can be pending. */
+  /** Only the last one can be pending, apart from {@linkplain Operation#premature premature} ones. */
   final List<Operation> operations = new ArrayList<>();
 
   /** A signal that was taken remains without its value, so that its repetition is recognized. */
@@ -82,13 +82,9 @@ final class Journal {
     return last != null && last.state == State.PENDING ? last : null;
   }
 
-  boolean isLast(Operation operation) {
-    return operations.get(operations.size() - 1) == operation;
-  }
-
   void endPending(State outcome, long now) {
     Operation pending = pending();
-    if (pending != null) {
+    if (pending != null && !pending.premature) {
       pending.end(outcome, now);
     }
   }
@@ -192,30 +188,36 @@ final class Journal {
         .findFirst();
   }
 
+  /** The step with whose failure the method has ended. */
+  Optional<Operation> failedStep() {
+    String name = failure == null ? null : failure.step();
+    return operations.stream()
+        .filter(each -> each.state == State.FAILED && each.name.equals(name))
+        .findFirst();
+  }
+
   /** Lets a failed step run again when the run is resumed. It moves behind the operations that its failure has led to. */
   void reopen(Operation step) {
-    int at = operations.indexOf(step);
-    operations.remove(at);
-    operations.subList(at, operations.size()).forEach(later -> later.premature = true);
-    operations.add(step);
+    operations
+        .subList(operations.indexOf(step) + 1, operations.size())
+        .forEach(later -> later.premature = true);
+    moveToEnd(step);
     step.state = State.PENDING;
-    step.premature = false;
-    step.unwound = false;
+  }
+
+  void moveToEnd(Operation operation) {
+    int at = operations.indexOf(operation);
+    operations.add(operations.remove(at));
     if (cancelledAt != null && at < cancelledAt) {
       cancelledAt--;
     }
   }
 
-  /** Marks the clean-ups that an exception may have passed on its way out of the code. */
-  void markPrematureCleanUps(boolean unwound) {
-    for (int at = operations.size() - 1; at >= 0; at--) {
-      Operation operation = operations.get(at);
-      if (!operation.isCleanUp()) {
-        return;
-      }
-      operation.premature = operation.state != State.PENDING;
-      operation.unwound |= unwound && operation.premature;
-    }
+  /** Whether an operation was recorded before the method ended, as far as the journal shows that. */
+  boolean mayStemFromMethod(Operation operation) {
+    return !isDecided()
+        || operation.mayStemFromFinally()
+        || (cancelledAt != null && operations.indexOf(operation) < cancelledAt);
   }
 
   History history(Instant started) {

@@ -1,10 +1,13 @@
 package io.supervised.workflow;
 
 import io.supervised.workflow.History.Kind;
+import io.supervised.workflow.History.State;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Matches the operations of one replay with the recorded ones by name, and knows which of those it has not visited. */
@@ -37,29 +40,44 @@ final class JournalCursor {
     return recorded.get(at);
   }
 
-  @Nullable
-  Operation firstUnvisited() {
-    int at = visited.nextClearBit(0);
-    return at < recorded.size() ? recorded.get(at) : null;
-  }
-
-  /** The first unvisited operation that is {@linkplain Operation#unwound unwound}. */
-  @Nullable
-  Operation firstUnwound() {
-    int at = visited.nextClearBit(0);
-    while (at < recorded.size() && !recorded.get(at).unwound) {
-      at = visited.nextClearBit(at + 1);
-    }
-    return at < recorded.size() ? recorded.get(at) : null;
+  List<Operation> unvisited() {
+    return unvisited(0, ALL).toList();
   }
 
   /** The first unvisited operation among the first {@code limit} that is not premature. */
   @Nullable
   Operation firstMissed(int limit) {
-    int at = visited.nextClearBit(0);
-    while (at < recorded.size() && recorded.get(at).premature) {
-      at = visited.nextClearBit(at + 1);
-    }
-    return at < Math.min(limit, recorded.size()) ? recorded.get(at) : null;
+    return unvisited(0, limit).filter(each -> !each.premature).findFirst().orElse(null);
+  }
+
+  /** The first unvisited operation that is {@linkplain Operation#unwound unwound}. */
+  @Nullable
+  Operation firstUnwound() {
+    return unvisited(0, ALL).filter(each -> each.unwound).findFirst().orElse(null);
+  }
+
+  /** The operations that follow all visited ones. */
+  List<Operation> trailing() {
+    return unvisited(visited.length(), ALL).toList();
+  }
+
+  /**
+   * A clean-up that has run ahead of the method's next operation. One that has ended without a successor counts too,
+   * because an exception must then have left the method.
+   */
+  @Nullable
+  Operation firstOvertaking() {
+    Operation unwound = firstUnwound();
+    return unwound != null || unvisited(0, ALL).anyMatch(each -> each.state == State.PENDING)
+        ? unwound
+        : trailing().stream().findFirst().orElse(null);
+  }
+
+  private Stream<Operation> unvisited(int from, int limit) {
+    return IntStream.iterate(
+            visited.nextClearBit(from),
+            at -> at < Math.min(limit, recorded.size()),
+            at -> visited.nextClearBit(at + 1))
+        .mapToObj(recorded::get);
   }
 }

@@ -208,6 +208,14 @@ final class Messages {
         + ", where that is not possible. Move it");
   }
 
+  static StuckException stepInCleanUp(String operation, String place) {
+    return mistake("SUPV08754: The workflow reaches '" + operation
+        + "' in a finally block, in the close() of a resource or in a handler of errors, at "
+        + place
+        + ", where a cancellation would skip it. Before the try, write steps.onEnd(() -> steps.run(...))"
+        + " or steps.onFailure(...) instead, keep the step's name, and resume the run");
+  }
+
   static StuckException otherThread() {
     return mistake(
         "SUPV08720: Steps is used on another thread, or after its invocation of run has ended."
@@ -294,23 +302,11 @@ final class Messages {
         refusal);
   }
 
-  static void logUnknownCleanUps(Class<?> type) {
+  static void logSkippedCatch(String place) {
     warnOnce(
-        "SUPV08744: Cannot tell the clean-ups of " + type.getName()
-            + ", so a cancellation can skip a step in its finally blocks. Make its class file available as a resource and give each statement its own line, or use onEnd");
-  }
-
-  static void logSkippedCatch(String method) {
-    warnOnce(
-        "SUPV08746: A cancellation has skipped steps in a handler of WorkflowFailure in " + method
+        "SUPV08746: A cancellation has skipped steps in a handler of WorkflowFailure around "
+            + place
             + ". If they undo earlier steps, register them with onFailure, which also runs after a cancellation");
-  }
-
-  static void logUnusedHandler(String method) {
-    warnOnce(
-        "SUPV08747: A run was cancelled during its last step, so its compensations run, but not the steps that "
-            + method
-            + " runs only after an exception. If they undo earlier steps, register them with onFailure");
   }
 
   static void logSignalDropped(String run, String signal) {

@@ -22,20 +22,20 @@ final class Operation {
   /** The attempts that do not count, because the node has refused a call of the body. */
   int refusals;
 
-  /** Whether its place is {@link Place#CLEAN_UP}. If an earlier release has recorded it, null until it is replayed. */
+  /**
+   * False, unless an earlier release has recorded it: then true if it stood in a {@code finally} block or the like, and
+   * null if that release could not tell.
+   */
   @Nullable
   Boolean cleanUp;
 
   /**
-   * Whether it may have run only because of the exception at which the run got stuck, as a step in {@code finally} does. Corrected code
-   * reaches it later or never, so a replay may pass it by. The names of the fields are a stored format.
+   * Whether it was recorded ahead of its place in the code, so that a replay may pass it by. Either it has followed the
+   * failure of a step that runs again, or the code has moved it from the method into a clean-up or compensation.
    */
   boolean premature;
 
-  /**
-   * Whether it is {@link #premature}, and the exception came from the main code instead of a clean-up. Every clean-up that was due before it
-   * has then run, so corrected code must not begin another one ahead of it.
-   */
+  /** Whether it is {@link #premature}, and may have undone the method's work, which therefore must not continue. */
   boolean unwound;
 
   /** Whether {@link Steps#run} has attempted it, so that it has no value for {@link Steps#call}. */
@@ -73,8 +73,8 @@ final class Operation {
     return AFTER_REFUSAL.delayAfter(++refusals);
   }
 
-  boolean isCleanUp() {
-    return cleanUp != null && cleanUp;
+  boolean mayStemFromFinally() {
+    return cleanUp == null || cleanUp;
   }
 
   History.Entry describe() {

@@ -15,6 +15,7 @@ import io.supervised.workflow.Protocol.SentSignal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +67,7 @@ final class Replay implements Steps {
   private volatile @Nullable Thread thread = Thread.currentThread();
   private @Nullable Operation running;
 
-  /** The last failed step, unless the code has gone on with a forward step or a compensation. */
+  /** The last failed step, unless the code has continued with another operation. */
   private @Nullable Operation lastFailed;
 
   private boolean suspended;
@@ -76,6 +77,12 @@ final class Replay implements Steps {
 
   /** The status with which the run ends after its epilogues; null while the method runs. */
   private @Nullable WorkflowStatus outcome;
+
+  /** Whether the fault is due to a recorded operation that the code has not reached. */
+  private boolean missed;
+
+  /** Whether the epilogues run only to show which recorded operations they reach. */
+  private boolean probing;
 
   // The findings, for the driver.
   volatile @Nullable StuckException fault;
@@ -94,6 +101,9 @@ final class Replay implements Steps {
 
   /** Whether a fault would be due to a result that has overruled the cancellation. */
   boolean overruledCancellation;
+
+  /** Whether the journal has changed, so that another replay may fit it. */
+  boolean foundMovedOperations;
 
   boolean attempted;
   boolean suspensionCaught;
@@ -118,7 +128,7 @@ final class Replay implements Steps {
     this.failures = captures.values().failures();
     this.due = due;
     this.changes = changes;
-    this.cancellation = new Cancellation(journal, cursor, captures.workflowClass(), inDoubt);
+    this.cancellation = new Cancellation(journal, cursor, inDoubt);
   }
 
   // ---- the run as a whole
@@ -128,17 +138,12 @@ final class Replay implements Steps {
       ExpectedType input = WorkflowRules.inputOf(captures.workflowClass());
       Throwable thrown =
           invoke(() -> result = code.run(this, values.load("the input", journal.input, input)));
-      Throwable failedCleanUp = cancellation.failedCleanUp(thrown).orElse(null);
-      if (failedCleanUp != null) {
-        cancellation.recordIfRaised(now());
-        throw stopAtCleanUp(failedCleanUp, Set.of());
-      } else if (cancellation.decidesOutcome(thrown, lostChange || hasCompensation())) {
+      if (cancellation.decidesOutcome(thrown, lostChange || hasCompensation())) {
         requireVisited("the cancellation", cancellation.position());
-        if (thrown == null) {
-          cancellation.warnOfUnusedHandler();
-        }
         journal.recordCancellation(now());
         finish(WorkflowStatus.CANCELLED, null);
+      } else if (hasFailedInMovedStep()) {
+        finish(WorkflowStatus.FAILED, null);
       } else if (thrown instanceof WorkflowFailure failure) {
         if (journal.failure == null) {
           requireVisited("a WorkflowFailure", ALL);
@@ -147,23 +152,62 @@ final class Replay implements Steps {
         finish(WorkflowStatus.FAILED, null);
       } else if (thrown != null) {
         values.checkCast(thrown);
-        boolean mismatch = cursor.firstMissed(ALL) != null;
-        if (!mismatch) {
-          journal.markPrematureCleanUps(
-              Place.of(thrown, captures.workflowClass()) != Place.CLEAN_UP);
+        missed = cursor.firstMissed(ALL) != null;
+        if (!missed) {
+          cursor.trailing().forEach(cleanUp -> cleanUp.unwound = true);
         }
-        throw stop(Messages.unexpected(thrown, mismatch));
+        throw stop(Messages.unexpected(thrown, missed));
       } else {
-        requireNotCleanedUp("its end", cursor.firstUnwound());
+        if (journal.failure != null && !journal.isCompleting()) {
+          requireVisited("its end", ALL);
+        }
         overruledCancellation = journal.isCancelling();
         finish(WorkflowStatus.COMPLETED, values.store("the run", result, false));
       }
     } catch (Suspension unfinished) {
       result = null;
+      if (missed) {
+        findMovedOperations();
+      }
     } finally {
       thread = null;
     }
     return this;
+  }
+
+  /**
+   * Marks the operations that earlier code has recorded in the method, as in a {@code finally} block, and that this code
+   * has in an epilogue. No step runs meanwhile.
+   */
+  private void findMovedOperations() {
+    StuckException mismatch = fault;
+    Operation pending = journal.pending();
+    boolean onlyReordered = pending != null && !cursor.unvisited().contains(pending);
+    probing = true;
+    for (Epilogue epilogue : epilogues) {
+      List<Operation> reached = new ArrayList<>(cursor.unvisited());
+      fault = null;
+      suspended = false;
+      try {
+        epilogue.code().run();
+      } catch (Throwable _) {
+        // It ends at the first operation without a result. The next replay reports any other cause.
+      }
+      reached.removeAll(new HashSet<>(cursor.unvisited()));
+      for (Operation moved : reached) {
+        if (!moved.premature && (onlyReordered || journal.mayStemFromMethod(moved))) {
+          moved.premature = true;
+          moved.unwound = epilogue.isCompensation();
+          moved.state = moved.state == State.CANCELLED ? State.PENDING : moved.state;
+          foundMovedOperations = true;
+        }
+      }
+    }
+    fault = mismatch;
+  }
+
+  private boolean hasFailedInMovedStep() {
+    return journal.failedStep().filter(step -> step.premature).isPresent();
   }
 
   /** Returns what the application's code has thrown. Its outcome does not count after a suspension. */
@@ -194,36 +238,43 @@ final class Replay implements Steps {
     Set<String> ofRun = epilogues.isEmpty() ? Set.of() : Set.copyOf(names);
     for (Epilogue epilogue : epilogues) {
       overruledCancellation = false;
+      lastFailed = null;
       Throwable thrown = invoke(epilogue.code());
       if (thrown != null) {
-        throw stopAtCleanUp(thrown, ofRun);
+        stopAtCleanUp(thrown, ofRun);
       }
     }
     requireVisited("its end", ALL);
-    journal.endPending(State.REMOVED, now());
+    if (status == WorkflowStatus.COMPLETED) {
+      requireNotCleanedUp("its end", cursor.firstUnwound());
+    }
+    journal.operations.stream()
+        .filter(each -> each.state == State.PENDING)
+        .forEach(each -> each.end(State.REMOVED, now()));
     ending = status;
   }
 
   private boolean inMethod() {
-    return outcome == null;
+    return outcome == null && !probing;
   }
 
-  /** The step that has caused the exception runs again when the run is resumed, unless its failure is settled. */
-  private Suspension stopAtCleanUp(Throwable thrown, Set<String> settled) {
-    if (cursor.firstMissed(ALL) == null) {
-      journal
-          .failedStepOf(thrown)
-          .or(() -> stepReplacedBy(thrown))
-          .filter(step -> !settled.contains(step.name))
-          .ifPresentOrElse(journal::reopen, () -> journal.markPrematureCleanUps(false));
+  /**
+   * The step that has caused the exception runs again when the run is resumed, unless the method has seen its failure.
+   * Returns only if that failure is the run's own, because earlier code had the step in its method.
+   */
+  private void stopAtCleanUp(Throwable thrown, Set<String> ofRun) {
+    // A handler may have exchanged the failure for another, which cannot name its cause.
+    Optional<Operation> failed = journal
+        .failedStepOf(thrown)
+        .or(() -> Optional.ofNullable(lastFailed).filter(step -> thrown instanceof WorkflowFailure))
+        .filter(step -> !ofRun.contains(step.name));
+    if (failed.isPresent() && failed.equals(journal.failedStep())) {
+      return;
+    } else if (cursor.firstMissed(ALL) == null
+        || failed.filter(Operation::mayStemFromFinally).isPresent()) {
+      failed.ifPresent(journal::reopen);
     }
-    return stop(Messages.cleanUpFailed(thrown));
-  }
-
-  /** The step whose failure a handler has exchanged for another, which cannot name its cause. */
-  private Optional<Operation> stepReplacedBy(Throwable thrown) {
-    return Optional.ofNullable(lastFailed)
-        .filter(step -> thrown instanceof WorkflowFailure && (!inMethod() || step.isCleanUp()));
+    throw stop(Messages.cleanUpFailed(thrown));
   }
 
   // ---- operations
@@ -276,12 +327,8 @@ final class Replay implements Steps {
     }
     checkChanges(step, body);
     if (step.state == State.FAILED) {
-      WorkflowFailure failure = new WorkflowFailure(requireNonNull(step.failure));
-      if (inMethod() && cancellation.wouldLoseFailureOf(step)) {
-        throw stopAtCleanUp(failure, Set.of());
-      }
       lastFailed = step;
-      throw failure;
+      throw new WorkflowFailure(requireNonNull(step.failure));
     }
     return (T) values.load(
         step,
@@ -418,7 +465,7 @@ final class Replay implements Steps {
   }
 
   private void register(String method, Epilogue epilogue) {
-    enter(method);
+    enter(method, false);
     if (!inMethod()) {
       throw misuse(Messages.misplaced(method, "in the code of onFailure or onEnd"));
     }
@@ -427,23 +474,29 @@ final class Replay implements Steps {
 
   @Override
   public boolean changed(String name) {
-    enter(name);
+    enter(name, true);
     return guards.computeIfAbsent(name, this::decideChange);
   }
 
   private boolean decideChange(String name) {
     if (cursor.visit(Kind.CHANGE, name, ALL) != null) {
       return true;
-    } else if (cursor.firstUnvisited() != null) {
-      return false;
     }
-    append(Kind.CHANGE, name, Duration.ZERO, cancellation.isCallerCleanUp()).end(State.DONE, now());
+    Operation later = cursor.firstMissed(ALL);
+    if (later != null && inMethod() && Boolean.TRUE.equals(later.cleanUp)) {
+      requireVisited(Operation.label(Kind.CHANGE, name), ALL); // it may have moved out of the way
+    } else if (later != null || probing) {
+      return false;
+    } else if (inMethod() && cancellation.raised) {
+      throw new Suspension();
+    }
+    append(Kind.CHANGE, name, Duration.ZERO).end(State.DONE, now());
     return true;
   }
 
   @Override
   public void removed(String name) {
-    enter(name);
+    enter(name, false);
     // The guard alone has gone if its step follows, which then visits its own record.
     cursor.visit(Kind.CHANGE, name, ALL);
     cursor.visit(Kind.CALL, name, ALL);
@@ -460,51 +513,54 @@ final class Replay implements Steps {
 
   /** Returns the recorded operation, or a new one that is due after the delay. */
   private Operation reach(Kind kind, String name, Duration delay, @Nullable String signal) {
-    enter(name);
+    enter(name, true);
     if (names.contains(name)) {
       throw misuse(Messages.repeatedName(name));
     }
-    Operation found = cursor.visit(kind, name, inMethod() ? cancellation.horizon() : ALL);
-    boolean cleanUp =
-        (found == null || found.cleanUp == null) ? cancellation.isCallerCleanUp() : found.cleanUp;
+    String label = Operation.label(kind, name);
+    Operation found = cursor.visit(kind, name, inMethod() ? cancellation.position() : ALL);
+    lastFailed = null;
     if (found != null) {
-      found.cleanUp = cleanUp;
       names.add(name);
     }
-    if (!cleanUp) {
-      lastFailed = null;
-    }
-    if (inMethod() && cancellation.replaces(found, cleanUp, signal)) {
-      throw cancellation.raise();
+    if (probing && (found == null || found.state == State.PENDING)) {
+      throw suspend();
+    } else if (inMethod() && cancellation.replaces(found, signal)) {
+      throw cancelAt(name);
+    } else if (inMethod() && found == null && hasFailedInMovedStep()) {
+      throw new Suspension();
     } else if (found == null || found.state == State.PENDING) {
-      requireVisited(Operation.label(kind, name), ALL);
-      if (inMethod() && !cleanUp) {
-        requireNotCleanedUp(Operation.label(kind, name), cursor.firstUnvisited());
-      } else if (inMethod() && found == null) {
-        requireNotCleanedUp(Operation.label(kind, name), cursor.firstUnwound());
+      requireVisited(label, ALL);
+      if (inMethod()) {
+        requireNotCleanedUp(label, cursor.firstOvertaking());
+      } else if (outcome == WorkflowStatus.COMPLETED && found == null) {
+        requireNotCleanedUp(label, cursor.firstUnwound());
       }
     }
     if (found == null) {
-      Operation added = append(kind, name, delay, cleanUp);
+      found = append(kind, name, delay);
       names.add(name);
-      return added;
     } else if (found.kind != kind || found.state == State.REMOVED) {
-      throw stop(Messages.mismatch(Operation.label(kind, name), found));
+      throw stop(Messages.mismatch(label, found));
     } else if (found.state == State.CANCELLED) {
       throw misuse(Messages.repeatedName(name));
+    } else if (found.state == State.PENDING && (found.premature || !inMethod())) {
+      journal.moveToEnd(found);
+      journal.setCompleting(outcome == WorkflowStatus.COMPLETED);
     }
-    cancellation.pass(found);
+    if (inMethod()) {
+      cancellation.pass(found);
+    }
     return found;
   }
 
-  private Operation append(Kind kind, String name, Duration delay, boolean cleanUp) {
-    cancellation.recordIfRaised(now());
+  private Operation append(Kind kind, String name, Duration delay) {
     boolean closing = !inMethod() || journal.failure != null || journal.cancellationRequested;
     if (journal.operations.size() >= (closing ? 2 : 1) * MAX_OPERATIONS) {
       throw misuse(Messages.tooManyOperations(name));
     }
     Operation added = new Operation(name, kind, after(delay));
-    added.cleanUp = cleanUp;
+    added.cleanUp = false;
     journal.endPending(State.REMOVED, now());
     journal.operations.add(added);
     journal.setCompleting(outcome == WorkflowStatus.COMPLETED);
@@ -514,6 +570,7 @@ final class Replay implements Steps {
   private void requireVisited(String reached, int limit) {
     Operation skipped = cursor.firstMissed(limit);
     if (skipped != null) {
+      missed = true;
       throw stop(Messages.mismatch(reached, skipped));
     }
   }
@@ -524,8 +581,17 @@ final class Replay implements Steps {
     }
   }
 
-  private void enter(String name) {
-    suspensionCaught |= suspended && fault == null && Place.ofCaller() == Place.FORWARD;
+  /** An operation that follows the error which leaves the method is never recorded or run, so it must not be a clean-up. */
+  private void enter(String name, boolean records) {
+    boolean cancelled = inMethod() && cancellation.raised;
+    if (records && fault == null && !probing && (suspended || cancelled)) {
+      EnclosingHandlers handlers = new EnclosingHandlers();
+      handlers
+          .unwinding()
+          .or(() -> cancelled ? handlers.unreadableCaller() : Optional.empty())
+          .ifPresentOrElse(
+              place -> fault = Messages.stepInCleanUp(name, place), () -> suspensionCaught = true);
+    }
     continueOrSuspend();
     if (running != null) {
       throw stop(Messages.misplaced(name, "within " + running));
@@ -563,9 +629,26 @@ final class Replay implements Steps {
 
   /** A run that was cancelled while it was stuck at this mistake compensates from here. */
   private Suspension misuse(StuckException reason) {
-    return inMethod() && running == null && cancellation.replacesMisuse()
-        ? cancellation.raise()
-        : stop(reason);
+    return inMethod() && running == null && cancellation.replacesMisuse() ? cancel() : stop(reason);
+  }
+
+  private Suspension cancelAt(String name) {
+    if (journal.cancelledAt == null && !cancellation.raised) {
+      EnclosingHandlers handlers = new EnclosingHandlers();
+      Optional<String> cleanUp = handlers.finallyBlock();
+      if (cleanUp.isPresent()) {
+        return stop(Messages.stepInCleanUp(name, cleanUp.get()));
+      }
+      handlers
+          .skippedCatch(captures.workflowClass().getClassLoader())
+          .ifPresent(Messages::logSkippedCatch);
+    }
+    return cancel();
+  }
+
+  private Suspension cancel() {
+    cancellation.raised = true;
+    return new Suspension();
   }
 
   // ---- time

@@ -185,8 +185,7 @@ final class RunDriver {
       }
     } else if (request == RunCommand.CANCEL && journal.ending == null) {
       journal.requestCancellation();
-      boolean failedCleanUp = journal.needsOperator() && pending != null && pending.isCleanUp();
-      if (!journal.isDecided() && !failedCleanUp) {
+      if (!journal.isDecided()) {
         wake(journal);
       }
     } else if (request == RunCommand.RESUME && journal.ending == null) {
@@ -260,7 +259,9 @@ final class RunDriver {
         changes);
     activation.runInContext(
         journal.context, () -> activation.runGuarded(replay::checkAccess, () -> replay.play(code)));
-    if (replay.fault == null && journal.cancelledAt == null) {
+    if (replay.foundMovedOperations) {
+      return replay(id, journal, due, changes);
+    } else if (replay.fault == null && journal.cancelledAt == null) {
       replay.fault = fields.stream()
           .filter(field -> !form.apply(field).equals(before.get(field)))
           .findFirst()

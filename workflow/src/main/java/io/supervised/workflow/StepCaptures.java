@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
@@ -63,7 +62,7 @@ record StepCaptures(Values values, Class<?> workflowClass) {
 
   /** Remembers what a body has captured. The result lists the objects that have changed since. */
   Supplier<List<Object>> watch(Object body) {
-    Map<Object, Reading> before = read(body);
+    IdentityHashMap<Object, Reading> before = read(body);
     return () -> before.values().stream()
         .filter(reading -> !reading.form.equals(formOf(reading.capture.object)))
         .map(reading -> reading.capture.outermost())
@@ -74,8 +73,8 @@ record StepCaptures(Values values, Class<?> workflowClass) {
     return read(body).containsKey(object);
   }
 
-  private Map<Object, Reading> read(Object body) {
-    Map<Object, Reading> readings = new IdentityHashMap<>();
+  private IdentityHashMap<Object, Reading> read(Object body) {
+    IdentityHashMap<Object, Reading> readings = new IdentityHashMap<>();
     Deque<Capture> open = new ArrayDeque<>();
     Values.fieldValuesOf(body).forEach(captured -> open.add(new Capture(captured, null)));
     while (!open.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.supervised.workflow;
 
+import io.supervised.engine.base.stub.LambdaCall;
 import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
 import java.util.Set;
@@ -50,7 +51,7 @@ record StepSite(ExpectedType result, @Nullable String discarded) {
   private static StepSite read(StackFrame caller) {
     Class<?> owner = caller.getDeclaringClass();
     try {
-      return ClassFileFacts.stepBodyAt(caller)
+      return LambdaCall.at(caller, "io/supervised/workflow/Steps\\.(call|run|unit)\\(.*")
           .map(call -> new StepSite(
               call.resultType()
                   .map(type -> ExpectedType.parse(type, owner))

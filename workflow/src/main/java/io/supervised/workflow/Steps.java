@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * a repeated name, a nested step or another thread, leaves the run {@link WorkflowStatus#STUCK}.
  *
  * <p>A cancellation throws that error in place of the next operation. Undo steps with {@link #onFailure}, and release
- * resources with {@link #onEnd}. The operations in a {@code finally} block or in the {@code close()} of a resource also
- * still run, once, if the node can recognize them in the class file.
+ * resources with {@link #onEnd}. The deployment fails for an operation in a {@code finally} block or in the
+ * {@code close()} of a resource, and for a step in a {@code catch} block that then throws.
  *
  * <p>Only Supervised implements this interface, and a release can add methods to it.
  */

@@ -9,7 +9,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.LambdaCall;
 import io.supervised.engine.testing.MessageTextRule;
@@ -29,12 +28,12 @@ class ArchitectureTest {
               "java..",
               "jakarta..",
               "org.jspecify..")
-          .or(belongToAnyOf(CleanUpCode.class, ExceptionHandler.class, LambdaCall.class)));
+          .or(belongToAnyOf(ExceptionHandler.class, LambdaCall.class)));
 
   @ArchTest
   static final ArchRule two_files_use_the_inspection = noClasses()
       .that()
-      .haveNameNotMatching(".*\\.(ClassFileFacts|Place)(\\$.*)?")
+      .haveNameNotMatching(".*\\.(EnclosingHandlers|StepSite)(\\$.*)?")
       .should()
       .dependOnClassesThat()
       .resideInAnyPackage("io.supervised.engine..", "io.supervised.cdi..");

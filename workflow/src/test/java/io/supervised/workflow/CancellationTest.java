@@ -33,58 +33,6 @@ class CancellationTest extends ScriptedRuns {
   }
 
   @Test
-  void each_exit_of_a_try_block_cleans_up() {
-    for (int exit : List.of(0, 1, 2, 3, 4)) {
-      play(steps -> {
-        for (String item : List.of("first", "second")) {
-          try {
-            effect(steps, item);
-            cancelInStep(steps);
-            if (exit == 0) {
-              continue;
-            } else if (exit == 1) {
-              break;
-            } else if (exit == 2) {
-              throw new WorkflowFailure("declined");
-            } else if (exit == 3) {
-              return;
-            }
-          } finally {
-            effect(steps, "after " + item);
-          }
-          return;
-        }
-        effect(steps, "next");
-      });
-      // The second round enters its try block before it reaches a step.
-      assertEnded(
-          exit == 3 || exit == 4 ? COMPLETED : CANCELLED,
-          exit == 0
-              ? new String[] {"first", "after first", "after second"}
-              : new String[] {"first", "after first"});
-    }
-  }
-
-  @Test
-  void a_handler_of_errors_is_a_clean_up_only_if_it_throws_them_again() {
-    play(steps -> {
-      try {
-        try {
-          steps.sleep("wait", DAY);
-        } catch (Throwable any) {
-          effect(steps, "undo");
-          throw any;
-        }
-      } catch (Throwable optional) {
-        effect(steps, "fallback");
-      }
-      effect(steps, "erase");
-    });
-    run.cancel();
-    assertEnded(CANCELLED, "undo");
-  }
-
-  @Test
   void a_run_without_a_reliable_result_is_cancelled_although_its_method_has_returned() {
     id = "unstorable";
     Scripted.SCRIPTS.put(id, steps -> Stream.empty());
@@ -105,60 +53,6 @@ class CancellationTest extends ScriptedRuns {
     assertEnded(CANCELLED);
   }
 
-  private AutoCloseable rent(Steps steps, String name, AtomicBoolean down) {
-    effect(steps, "rent " + name);
-    return () -> steps.run("return " + name, Retry.NEVER, key -> {
-      if (down.getAndSet(false)) {
-        throw new IOException("down");
-      }
-      effects.add("return " + name);
-    });
-  }
-
-  @Test
-  @SuppressWarnings("try") // the resources are only closed
-  void a_resource_is_not_acquired_after_a_cancellation_and_is_closed_again_after_a_failure() {
-    AtomicBoolean down = new AtomicBoolean(true);
-    play(steps -> {
-      try (AutoCloseable car = rent(steps, "car", down)) {
-        cancelInStep(steps);
-        try (AutoCloseable trailer = rent(steps, "trailer", down)) {
-          effect(steps, "drive");
-        }
-      } catch (Exception failed) {
-        throw new IllegalStateException(failed);
-      }
-    });
-    assertStuck("SUPV08713", "down");
-    run.resume();
-    assertEnded(CANCELLED, "rent car", "return car");
-  }
-
-  private Consumer<Steps> printing(Consumer<Steps> preparation) {
-    return steps -> {
-      try {
-        preparation.accept(steps);
-        effect(steps, "print");
-      } finally {
-        effect(steps, "delete");
-      }
-    };
-  }
-
-  @Test
-  void a_step_runs_after_its_clean_up_only_if_the_code_allows_that() {
-    play(printing(steps -> {
-      throw new ArithmeticException("a bug");
-    }));
-    assertStuck("SUPV08712");
-    deploy(printing(steps -> {}));
-    run.resume();
-    assertStuck("SUPV08741", "'print'", "'delete'");
-    deploy(printing(steps -> steps.removed("delete")));
-    run.resume();
-    assertEnded(COMPLETED, "delete", "print");
-  }
-
   private void release(Steps steps, AtomicBoolean down) {
     steps.run("release", Retry.NEVER, key -> {
       if (down.getAndSet(false)) {
@@ -168,50 +62,18 @@ class CancellationTest extends ScriptedRuns {
     });
   }
 
-  @Test
-  void a_handler_outside_a_clean_up_does_not_hide_its_failure() {
-    List<Consumer<Steps>> handlers =
-        List.of(steps -> {}, steps -> effect(steps, "notify"), steps -> {
-          throw new WorkflowFailure("order failed");
-        });
-    for (Consumer<Steps> handler : handlers) {
-      for (boolean lastStep : List.of(false, true)) {
-        AtomicBoolean down = new AtomicBoolean(true);
-        play(steps -> {
-          steps.onFailure(() -> effect(steps, "refund"));
-          try {
-            try {
-              cancelInStep(steps);
-              if (!lastStep) {
-                effect(steps, "ship");
-              }
-            } finally {
-              release(steps, down);
-            }
-          } catch (WorkflowFailure failure) {
-            handler.accept(steps);
-          }
-        });
-        assertStuck("SUPV08713", "down");
-        run.resume();
-        assertEnded(CANCELLED, "release", "refund");
-      }
-    }
-  }
-
   private void playFailingRelease(Consumer<Steps> handler) {
     AtomicBoolean down = new AtomicBoolean(true);
     play(steps -> {
       steps.onFailure(() -> effect(steps, "refund"));
-      try {
-        cancelInStep(steps);
-      } finally {
+      steps.onEnd(() -> {
         try {
           release(steps, down);
         } catch (WorkflowFailure failure) {
           handler.accept(steps);
         }
-      }
+      });
+      cancelInStep(steps);
     });
   }
 
@@ -228,60 +90,11 @@ class CancellationTest extends ScriptedRuns {
     assertEnded(CANCELLED, "release", "refund");
   }
 
-  private static boolean failIf(AtomicBoolean bug) {
-    if (bug.get()) {
-      throw new ArithmeticException("a bug");
-    }
-    return true;
-  }
-
-  @Test
-  @SuppressWarnings("try") // the resource is only closed
-  void a_bug_on_the_line_of_a_clean_up_does_not_prevent_the_cancellation() {
-    AtomicBoolean bug = new AtomicBoolean(true);
-    play(steps -> {
-      steps.onFailure(() -> effect(steps, "refund"));
-      // The compiler attributes close() to the line of the try.
-      try (var _ = Stream.of(failIf(bug))) {
-        effect(steps, "ship");
-      }
-    });
-    assertStuck("SUPV08712");
-    run.cancel();
-    assertEnded(CANCELLED, "refund");
-  }
-
-  @Test
-  void a_corrected_run_neither_commits_nor_completes_after_its_rollback() {
-    for (boolean commits : List.of(true, false)) {
-      AtomicBoolean bug = new AtomicBoolean(true);
-      play(steps -> {
-        steps.onFailure(() -> effect(steps, "refund"));
-        boolean done = false;
-        try {
-          done = failIf(bug);
-        } finally {
-          if (!done) {
-            effect(steps, "rollback");
-          } else if (commits) {
-            effect(steps, "commit");
-          }
-        }
-      });
-      assertStuck("SUPV08712");
-      bug.set(false);
-      run.resume();
-      assertStuck("SUPV08741", "'rollback'");
-      run.cancel();
-      assertEnded(CANCELLED, "rollback", "refund");
-    }
-  }
-
   @Test
   void a_step_that_has_handled_a_bug_must_be_declared_as_removed() {
     play(steps -> {
       try {
-        failIf(new AtomicBoolean(true));
+        var _ = Math.toIntExact(Long.MAX_VALUE);
       } catch (ArithmeticException bug) {
         effect(steps, "alert");
         throw bug;
@@ -372,17 +185,10 @@ class CancellationTest extends ScriptedRuns {
   @Test
   void a_stored_journal_with_a_premature_clean_up_is_replayed() throws IOException {
     Scripted.SCRIPTS.put("stored", steps -> {
-      printing(inner -> {
-            try {
-              cancelInStep(steps);
-              steps.sleep("wait", DAY);
-            } finally {
-              steps.run("unlock", Retry.NEVER, key -> {
-                throw new IOException("down");
-              });
-            }
-          })
-          .accept(steps);
+      steps.onEnd(() -> effect(steps, "delete"));
+      steps.onEnd(() -> effect(steps, "unlock"));
+      cancelInStep(steps);
+      steps.sleep("wait", DAY);
       return null;
     });
     Path file = Path.of("src/test/resources/io/supervised/workflow/cancelled.journal");
@@ -400,7 +206,7 @@ class CancellationTest extends ScriptedRuns {
     assertThatThrownBy(() -> workflows.checkReplay(Scripted.class, stored))
         .hasMessageContainingAll("SUPV08741", "'rollback'");
 
-    deploy(steps -> effect(steps, "rollback"));
+    deploy(steps -> steps.onEnd(() -> effect(steps, "rollback")));
     assertThatCode(() -> workflows.checkReplay(Scripted.class, stored)).doesNotThrowAnyException();
   }
 }

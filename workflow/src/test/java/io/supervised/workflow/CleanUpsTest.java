@@ -121,41 +121,56 @@ class CleanUpsTest extends ScriptedRuns {
     assertEnded(CANCELLED);
   }
 
-  private Consumer<Steps> releasing(boolean converted) {
-    return steps -> {
-      boolean explicit = converted && steps.changed("release on end");
-      Runnable release = () -> {
-        effect(steps, "release");
-        steps.sleep("settle", DAY);
-      };
-      if (explicit) {
-        steps.onEnd(release);
-      }
+  @Test
+  void a_failed_clean_up_that_has_raised_an_alert_is_repeated() {
+    AtomicBoolean down = new AtomicBoolean(true);
+    play(steps -> steps.onEnd(() -> {
       try {
-        steps.await("order", GO, DAY);
-      } finally {
-        if (!explicit) {
-          release.run();
-        }
+        steps.run("release", Retry.NEVER, key -> {
+          if (down.getAndSet(false)) {
+            throw new IOException("down");
+          }
+          effects.add("release");
+        });
+      } catch (WorkflowFailure failure) {
+        effect(steps, "alert");
+        throw failure;
       }
-    };
+    }));
+    assertStuck("SUPV08713", "down");
+    run.resume();
+    assertEnded(COMPLETED, "alert", "release");
   }
 
   @Test
-  void a_guard_replaces_a_finally_block_for_new_runs_only() {
-    for (boolean beganConverted : List.of(false, true)) {
-      for (boolean inCleanUp : List.of(false, true)) {
-        play(releasing(beganConverted));
-        if (inCleanUp) {
-          run.cancel();
-          awaitOperation(run, "settle");
-        }
-        deploy(releasing(true));
-        run.cancel();
-        cluster.elapse(DAY.plusHours(1));
-        assertEnded(CANCELLED, "release");
+  void a_step_that_has_moved_into_a_clean_up_runs_once_and_a_renamed_one_does_not_fit() {
+    play(steps -> {
+      effect(steps, "release");
+      steps.await("order", GO, DAY);
+    });
+    for (String name : List.of("renamed", "release")) {
+      deploy(steps -> {
+        steps.onEnd(() -> effect(steps, name));
+        steps.await("order", GO, DAY);
+      });
+      if (name.equals("renamed")) {
+        run.signal(GO, "key", "go");
+        assertStuck("SUPV08710", "'release'");
       }
     }
+    run.resume();
+    assertEnded(COMPLETED, "release");
+  }
+
+  @Test
+  void a_run_that_compensates_does_not_continue_with_code_that_no_longer_fails() {
+    play(refunding(steps -> {
+      throw new WorkflowFailure("declined");
+    }));
+    deploy(refunding(steps -> effect(steps, "ship")));
+    run.signal(GO, "key", "go");
+    assertStuck("SUPV08710", "'refunded'");
+    assertThat(effects).isEmpty();
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.supervised.workflow;
 
 import io.supervised.workflow.Program.Shape;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Executes a {@link Program} with Java's own statements, either as a workflow or as plain code. */
@@ -45,52 +44,8 @@ abstract class Interpreter {
       }
       case ON_FAILURE -> onFailure(() -> execute(code.body(), round, true));
       case ON_END -> onEnd(() -> execute(code.body(), round, true));
-      case FINALLY -> {
-        try {
-          body.run();
-        } finally {
-          execute(code.handler(), round, true);
-        }
-      }
-      case FINALLY_IF_DONE -> {
-        boolean done = false;
-        try {
-          body.run();
-          done = true;
-        } finally {
-          if (done) {
-            execute(code.handler(), round, true);
-          }
-        }
-      }
-      case FINALLY_UNLESS_DONE -> {
-        boolean done = false;
-        try {
-          body.run();
-          done = true;
-        } finally {
-          if (!done) {
-            execute(code.handler(), round, true);
-          }
-        }
-      }
-      case RETHROW -> {
-        try {
-          body.run();
-        } catch (Throwable any) {
-          execute(code.handler(), round, true);
-          throw any;
-        }
-      }
-      case RESOURCE_UNLESS_DONE -> {
-        List<Program> undo = new ArrayList<>(code.handler());
-        try (Resource _ = () -> execute(undo, round, true)) {
-          body.run();
-          undo.clear();
-        }
-      }
       case RESOURCE -> {
-        try (Resource _ = () -> execute(code.handler(), round, true)) {
+        try (Resource _ = () -> {}) {
           body.run();
         }
       }

@@ -11,7 +11,7 @@ record Program(Shape shape, String name, List<Program> body, List<Program> handl
 
   private static final int OPERATIONS = 4;
 
-  /** The operations come first. Those from {@code LOOP} on have a body, and those from {@code FINALLY} on also have a handler. */
+  /** The operations come first. Those from {@code LOOP} on have a body, and those from {@code CATCH_FAILURE} on also have a handler. */
   enum Shape {
     CALL,
     UNIT,
@@ -20,14 +20,9 @@ record Program(Shape shape, String name, List<Program> body, List<Program> handl
     FAIL,
     LOOP,
     FORWARD_CLOSE,
+    RESOURCE,
     ON_FAILURE,
     ON_END,
-    FINALLY,
-    FINALLY_IF_DONE,
-    FINALLY_UNLESS_DONE,
-    RETHROW,
-    RESOURCE_UNLESS_DONE,
-    RESOURCE,
     CATCH_FAILURE,
     CATCH_EXCEPTION,
     CATCH_THROWABLE;
@@ -58,10 +53,9 @@ record Program(Shape shape, String name, List<Program> body, List<Program> handl
         shape.compareTo(Shape.LOOP) < 0
             ? List.of()
             : block(random, name + "b", depth - 1, cleanUp || shape.registers()),
-        shape.compareTo(Shape.FINALLY) < 0
+        shape.compareTo(Shape.CATCH_FAILURE) < 0
             ? List.of()
-            : block(
-                random, name + "h", depth - 1, cleanUp || shape.compareTo(Shape.RESOURCE) <= 0));
+            : block(random, name + "h", depth - 1, cleanUp));
   }
 
   /** The blocks that lack one statement, or have its body in its place. */

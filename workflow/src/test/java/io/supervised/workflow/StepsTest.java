@@ -206,23 +206,22 @@ class StepsTest extends ScriptedRuns {
   }
 
   @Test
-  void a_cancellation_ends_each_kind_of_wait_and_runs_the_steps_of_finally() {
+  void a_cancellation_ends_each_kind_of_wait_and_runs_the_clean_ups() {
     for (Consumer<Steps> wait : List.<Consumer<Steps>>of(
         steps -> steps.sleep("wait", DAY),
         steps -> steps.await("wait", GO, DAY),
         steps -> steps.run("wait", key -> steps.postpone(DAY)))) {
       play(steps -> {
         steps.onFailure(() -> effect(steps, "undo"));
+        steps.onEnd(() -> effect(steps, "release"));
         try {
           wait.accept(steps);
         } catch (RuntimeException failure) {
           effect(steps, "fallback");
-        } finally {
-          effect(steps, "finally");
         }
       });
       run.cancel();
-      assertEnded(CANCELLED, "finally", "undo");
+      assertEnded(CANCELLED, "release", "undo");
     }
   }
 

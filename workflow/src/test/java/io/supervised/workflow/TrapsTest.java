@@ -248,14 +248,7 @@ class TrapsTest extends ScriptedRuns {
   public static class Swallowing extends Scripted {}
 
   @Test
-  void a_step_after_a_caught_suspension_is_logged_but_one_in_finally_is_not() {
-    Scripted.SCRIPTS.put("finally", steps -> {
-      try {
-        return steps.call("a", key -> 1);
-      } finally {
-        effect(steps, "b");
-      }
-    });
+  void a_step_after_a_caught_suspension_is_logged() {
     Scripted.SCRIPTS.put("catch", steps -> {
       try {
         return steps.call("a", key -> 1);
@@ -263,8 +256,6 @@ class TrapsTest extends ScriptedRuns {
         return steps.call("b", key -> 2);
       }
     });
-    assertThat(warningsOf(() -> workflows.of(Swallowing.class, "finally").start("")))
-        .isEmpty();
     assertThat(warningsOf(() -> workflows.of(Swallowing.class, "catch").start("")))
         .singleElement()
         .asString()

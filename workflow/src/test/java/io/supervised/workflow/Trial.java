@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Runs one disturbed program as a workflow and as plain Java, and compares the two. */
 final class Trial {
@@ -217,14 +216,11 @@ final class Trial {
     }
   }
 
-  /** Takes from the journal only how far the forward operations have come, which waits have timed out, and which clean-ups a bug has run. */
+  /** Takes from the journal only how far the forward operations have come, and which waits have timed out. */
   private final class Plain extends Interpreter {
     private final List<String> expected = new ArrayList<>();
     private final Deque<Runnable> afterFailure = new ArrayDeque<>();
     private final Deque<Runnable> cleanUps = new ArrayDeque<>();
-    private final List<Throwable> failedCleanUps = new ArrayList<>();
-    private final Set<String> reached = new HashSet<>();
-    private boolean compensating;
     private boolean interrupted;
     private boolean endsWithSignal;
     private int taken;
@@ -232,42 +228,22 @@ final class Trial {
     void compare() {
       Throwable thrown = thrownBy(() -> execute(scenario.program(), "", false));
       WorkflowStatus status = thrown == null ? WorkflowStatus.COMPLETED : WorkflowStatus.FAILED;
-      boolean undone = thrown != null
-          || afterFailure.size() > cleanUps.size()
-          || unreachedCleanUps().anyMatch(name -> !reachedOnEnd.contains(name));
+      boolean undone = thrown != null || afterFailure.size() > cleanUps.size();
       if (cancelledInTime
           && (interrupted
               || (undone && !endsWithSignal)
               || thrown instanceof ArithmeticException)) {
         status = WorkflowStatus.CANCELLED;
       }
-      boolean hidden = cancelledInTime && thrown != null && isFailedCleanUp(thrown);
-      compensating = true;
       Deque<Runnable> registered = status == WorkflowStatus.COMPLETED ? cleanUps : afterFailure;
-      hidden |= thrownBy(() -> registered.forEach(Runnable::run)) != null;
-      unreachedCleanUps().filter(effects::contains).forEach(expected::add);
+      boolean hidden = thrownBy(() -> registered.forEach(Runnable::run)) != null;
       require(!hidden, "a failed clean-up leaves the run stuck");
       require(effects.containsAll(expected), "every clean-up runs");
-      // The outer clean-ups have overtaken one that had to be corrected.
-      require(
-          corrected ? effects.size() == expected.size() : effects.equals(expected),
-          "the effects are those of plain Java");
+      require(effects.equals(expected), "the effects are those of plain Java");
       require(
           run.stored().ending != WorkflowStatus.CANCELLED || interrupted || undone,
           "a run is cancelled only if it was undone");
       require(run.stored().ending == status, "the outcome is that of plain Java");
-    }
-
-    /** A defect has run these, although the corrected code does not reach them. */
-    private Stream<String> unreachedCleanUps() {
-      return run.stored().operations.stream()
-          .filter(each -> (each.premature || each.unwound) && !reached.contains(each.name))
-          .map(each -> each.name);
-    }
-
-    private boolean isFailedCleanUp(Throwable thrown) {
-      return failedCleanUps.contains(thrown)
-          || Stream.of(thrown.getSuppressed()).anyMatch(this::isFailedCleanUp);
     }
 
     private static Throwable thrownBy(Runnable code) {
@@ -292,11 +268,7 @@ final class Trial {
             signalled == (!interrupted && taken < earlySignals),
             "signals and the cancellation keep their order");
       }
-      reached.add(name);
-      boolean overtaken = !compensating
-          && run.stored().operations.stream()
-              .anyMatch(each -> each.unwound && !reached.contains(each.name));
-      if ((!cleanUp || overtaken) && cancelled && state == State.CANCELLED) {
+      if (!cleanUp && cancelled && state == State.CANCELLED) {
         interrupted = true;
         throw new Error("cancelled");
       }
@@ -304,7 +276,7 @@ final class Trial {
       endsWithSignal = cleanUp ? endsWithSignal : signalled;
       if (shape == Shape.CALL || shape == Shape.UNIT) {
         if (has(Defect.FAILS, name)) {
-          throw noted(new WorkflowFailure("down"), cleanUp);
+          throw new WorkflowFailure("down");
         }
         expected.add(name);
       }
@@ -326,15 +298,8 @@ final class Trial {
     void pass(String name, boolean cleanUp) {
       places.add(name);
       if (has(Defect.BUG, name)) {
-        throw noted(new ArithmeticException("a bug"), cleanUp);
+        throw new ArithmeticException("a bug");
       }
-    }
-
-    private RuntimeException noted(RuntimeException failure, boolean cleanUp) {
-      if (cleanUp) {
-        failedCleanUps.add(failure);
-      }
-      return failure;
     }
   }
 }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,8 @@ public final class CodeInspection {
   public static final int OUTERMOST_PRIORITY = Interceptor.Priority.PLATFORM_BEFORE + 202;
 
   /** Workflows are an optional library. */
+  private static final String WORKFLOW_CLASS = "io.supervised.workflow.Workflow";
+
   private static final String WORKFLOW_METHOD =
       "run(Lio/supervised/workflow/Steps;Ljava/lang/Object;)Ljava/lang/Object;";
 
@@ -165,6 +168,25 @@ public final class CodeInspection {
                 Declarations.handlerMethodsOf(handler)
                     .flatMap(method -> graph.find(handler, CallGraph.signature(method)).stream())
                     .toList()))
+        .toList();
+  }
+
+  /** The steps in the exception handlers of the workflows among these beans, which fail the deployment of any node. */
+  public List<String> inspectWorkflows(Collection<Class<?>> supervised) {
+    // A workflow may inherit its code from another archive.
+    List<Class<?>> known = supervised.stream()
+        .flatMap(bean -> Declarations.typesOf(bean).stream())
+        .filter(type -> Stream.<Class<?>>iterate(
+                type.getSuperclass(), Objects::nonNull, Class::getSuperclass)
+            .anyMatch(base -> base.getName().equals(WORKFLOW_CLASS)))
+        .toList();
+    CallGraph graph = new CallGraph(classes, ApplicationClasses.of(known));
+    return supervised.stream()
+        .filter(known::contains)
+        .flatMap(bean -> graph.find(bean, WORKFLOW_METHOD).stream()
+            .flatMap(run -> new StepsInHandlers(graph, bean, run).find()))
+        .distinct()
+        .sorted()
         .toList();
   }
 

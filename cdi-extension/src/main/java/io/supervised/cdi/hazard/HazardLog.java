@@ -7,7 +7,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 108, 8600 to 8609, and 8734. */
+/** Ids 108, 8600 to 8609, 8734, 8752 and 8753. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface HazardLog extends BasicLogger {
 
@@ -98,4 +98,20 @@ interface HazardLog extends BasicLogger {
           "%s starts work on another thread with %s() outside a step, so each replay repeats its calls."
               + " Move it into a step, and wait for it there")
   String taskOutsideStep(String place, String operation);
+
+  @Message(
+      id = 8752,
+      value =
+          "%s has a step of a workflow in a finally block, in the close() of a resource or in a handler of errors (line %d),"
+              + " which a cancellation would skip. Before the try, write steps.onEnd(() -> steps.run(...)) instead, or"
+              + " steps.onFailure(...) if the step undoes others. Keep its name, so that the runs in progress continue")
+  String stepInCleanUp(String place, int line);
+
+  @Message(
+      id = 8753,
+      value =
+          "%s runs a step of a workflow in a catch block and then throws (line %d), which a cancellation would skip."
+              + " Before the try, write steps.onFailure(() -> steps.run(...)) instead, and keep the step's name."
+              + " If the step must not run after a cancellation, accept this message with @AcceptUnsafe")
+  String undoInCatch(String place, int line);
 }

@@ -83,11 +83,8 @@ public class Checkout extends Workflow<Integer, String> {
     }
     steps.onFailure(() -> steps.run("refund", RETRY, key -> request("refund", order, key)));
     steps.unit("open", () -> stock.book("open/" + order));
-    try {
-      steps.run("charge", RETRY, key -> request("charge", order, key));
-    } finally {
-      steps.unit("close", () -> stock.book("close/" + order));
-    }
+    steps.onEnd(() -> steps.unit("close", () -> stock.book("close/" + order)));
+    steps.run("charge", RETRY, key -> request("charge", order, key));
     Duration timeout =
         Fate.of(order) == Fate.UNSHIPPED ? Duration.ofSeconds(10) : Duration.ofDays(3);
     return steps

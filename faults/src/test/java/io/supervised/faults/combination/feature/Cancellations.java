@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** A run is cancelled at a random step. Its {@code finally} block runs, each finished step is undone in reverse order, and its clean-up runs, each once. */
+/** A run is cancelled at a random step. Each finished step is undone in reverse order, and its clean-up runs, each once. */
 public final class Cancellations implements Feature {
 
   private static final int LEGS = 3;
@@ -57,20 +57,15 @@ public final class Cancellations implements Feature {
     @Override
     protected String run(Steps steps, String id) {
       steps.onEnd(() -> record(steps, "archive"));
-      try {
-        for (int leg = 0; leg < LEGS; leg++) {
-          String undo = "undo" + leg;
-          record(steps, "book" + leg);
-          steps.onFailure(() -> record(steps, undo));
-          steps.run(
-              "announce" + leg,
-              key -> LockSupport.parkNanos(Duration.ofMillis(10).toNanos()));
-        }
-        steps.sleep("travel", Duration.ofDays(30));
-        return id;
-      } finally {
-        record(steps, "close");
+      for (int leg = 0; leg < LEGS; leg++) {
+        String undo = "undo" + leg;
+        record(steps, "book" + leg);
+        steps.onFailure(() -> record(steps, undo));
+        steps.run(
+            "announce" + leg, key -> LockSupport.parkNanos(Duration.ofMillis(10).toNanos()));
       }
+      steps.sleep("travel", Duration.ofDays(30));
+      return id;
     }
 
     private void record(Steps steps, String entry) {
@@ -119,8 +114,9 @@ public final class Cancellations implements Feature {
     }
     for (String id : ended) {
       List<String> entries = audit.bank().entities(Itinerary.class).get(id).entries();
-      Deque<String> expected = new ArrayDeque<>(List.of("close"));
-      for (int leg = entries.indexOf("close") - 1; leg >= 0; leg--) {
+      Deque<String> expected = new ArrayDeque<>();
+      long booked = entries.stream().filter(entry -> entry.startsWith("book")).count();
+      for (long leg = booked - 1; leg >= 0; leg--) {
         expected.addFirst("book" + leg);
         expected.addLast("undo" + leg);
       }

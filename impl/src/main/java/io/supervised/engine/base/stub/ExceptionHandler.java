@@ -3,121 +3,163 @@ package io.supervised.engine.base.stub;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.BasicInterpreter;
 
 /**
- * A {@code catch} or {@code finally} block. It is only as exact as the line numbers, so it serves for warnings.
+ * A {@code catch} or {@code finally} block, or the code that closes a resource after an exception.
  *
- * @param type the name of the class that it catches; that of {@link Throwable} for a {@code finally} block
- * @param guardedLines those of its {@code try} block
+ * @param types the names of the classes that it catches; empty for a {@code finally} block
+ * @param guarded the calls of its {@code try} block
  * @param calls those that the method makes only after this handler has caught an exception
+ * @param beforeThrow those among them after which the handler always throws
  */
 public record ExceptionHandler(
-    String method, String type, Set<Integer> guardedLines, List<Call> calls) {
+    Set<String> types, List<Call> guarded, List<Call> calls, List<Call> beforeThrow) {
 
   /**
-   * A call, or the creation of a lambda.
+   * A call of a method.
    *
-   * @param owner the name of the class that has the method; empty for a lambda
-   * @param parameters the names of their classes; for a lambda, those of the values that it captures
+   * @param index as in its {@link MemberUse.Step}
+   * @param position its bytecode index
+   * @param target as {@link MethodCode#invoked} has it
    */
-  public record Call(int line, String owner, String name, List<String> parameters) {}
+  public record Call(int index, int position, int line, String target) {}
 
-  /** The handlers in the methods of a class. */
-  public static List<ExceptionHandler> allOf(Class<?> type) throws IOException {
+  /**
+   * The calls of one method, and its handlers in the order in which they are tried.
+   *
+   * @param calls all of them
+   */
+  public record OfMethod(List<Call> calls, List<ExceptionHandler> handlers) {}
+
+  /** Whether it names a class or one of its superclasses. */
+  public boolean catches(Class<?> thrown) {
+    return types.contains(thrown.getName())
+        || (thrown != Throwable.class && catches(thrown.getSuperclass()));
+  }
+
+  /** The calls that it makes while an {@link Error} passes. */
+  public List<Call> cleanUps() {
+    if (types.isEmpty()) {
+      return calls;
+    }
+    return catches(Error.class) ? beforeThrow : List.of();
+  }
+
+  /** The methods of a class that have handlers, by name and descriptor. */
+  public static Map<String, OfMethod> allOf(Class<?> type) throws IOException {
     try {
       byte[] file = MethodCode.classFile(type);
       ClassNode parsed = new ClassNode();
       new ClassReader(file).accept(parsed, ClassReader.SKIP_DEBUG);
-      List<ExceptionHandler> found = new ArrayList<>();
+      Map<String, OfMethod> found = new HashMap<>();
       for (MethodNode method : parsed.methods) {
         if (!method.tryCatchBlocks.isEmpty()) {
-          found.addAll(allOf(method.name, new MethodCode(file, method.name + method.desc, 0)));
+          String signature = method.name + method.desc;
+          Flow flow = new Flow(parsed.name, method);
+          found.put(signature, flow.describe(new MethodCode(file, signature, 0)));
         }
       }
-      return List.copyOf(found);
-    } catch (RuntimeException unknownFormat) {
+      return Map.copyOf(found);
+    } catch (AnalyzerException | RuntimeException unknownFormat) {
       throw new IOException(unknownFormat);
     }
   }
 
-  private static List<ExceptionHandler> allOf(String name, MethodCode method) {
-    List<AbstractInsnNode> code = method.instructions();
-    ControlFlow flow = new ControlFlow(code);
-    List<Range> ranges =
-        method.tryBlocks().stream().map(block -> Range.of(block, flow)).toList();
-    List<ExceptionHandler> found = new ArrayList<>();
-    for (Range range : ranges) {
-      BitSet own = reachable(flow, ranges, -1);
-      own.andNot(reachable(flow, ranges, range.handler));
-      found.add(new ExceptionHandler(
-          name,
-          range.type,
-          IntStream.range(range.start, range.end)
-              .mapToObj(at -> MethodCode.lineOf(code.get(at)))
-              .collect(Collectors.toUnmodifiableSet()),
-          own.stream()
-              .mapToObj(code::get)
-              .flatMap(each -> callOf(each).stream())
-              .toList()));
-    }
-    return found;
-  }
+  /** The jumps between the instructions of a method, by their indexes. */
+  private static final class Flow {
+    private final MethodNode method;
+    private final InsnList code;
+    private final Map<Integer, Set<Integer>> successors = new HashMap<>();
 
-  /** The instructions that the method can reach without passing a certain one. */
-  private static BitSet reachable(ControlFlow flow, List<Range> ranges, int avoided) {
-    BitSet reached = new BitSet();
-    Deque<Integer> open = new ArrayDeque<>(List.of(0));
-    while (!open.isEmpty()) {
-      int at = open.pop();
-      if (at != avoided && !reached.get(at)) {
-        reached.set(at);
-        open.addAll(flow.successorsOf(at));
-        ranges.stream()
-            .filter(range -> range.start <= at && at < range.end)
-            .forEach(range -> open.add(range.handler));
+    Flow(String owner, MethodNode method) throws AnalyzerException {
+      this.method = method;
+      this.code = method.instructions;
+      new Analyzer<>(new BasicInterpreter()) {
+        @Override
+        protected void newControlFlowEdge(int from, int to) {
+          successors.computeIfAbsent(from, none -> new HashSet<>()).add(to);
+        }
+      }.analyze(owner, method);
+    }
+
+    /** The argument is the same method with its lines. */
+    OfMethod describe(MethodCode withLines) {
+      List<Call> calls = new ArrayList<>();
+      var twins = withLines.instructions().iterator();
+      for (AbstractInsnNode each : code) {
+        if (each.getOpcode() >= 0 && twins.next() instanceof MethodInsnNode call) {
+          calls.add(new Call(
+              code.indexOf(each),
+              withLines.positionOf(call),
+              MethodCode.lineOf(call),
+              MethodCode.invoked(call)));
+        }
       }
+      Map<Integer, List<TryCatchBlockNode>> byStart = method.tryCatchBlocks.stream()
+          .collect(Collectors.groupingBy(
+              range -> code.indexOf(range.handler), LinkedHashMap::new, Collectors.toList()));
+      List<ExceptionHandler> handlers = new ArrayList<>();
+      byStart.forEach((start, ranges) -> handlers.add(handlerAt(start, ranges, calls)));
+      return new OfMethod(calls, handlers);
     }
-    return reached;
-  }
 
-  private static List<Call> callOf(AbstractInsnNode instruction) {
-    int line = MethodCode.lineOf(instruction);
-    if (instruction instanceof MethodInsnNode call) {
-      return List.of(
-          new Call(line, call.owner.replace('/', '.'), call.name, parametersOf(call.desc)));
+    private ExceptionHandler handlerAt(int start, List<TryCatchBlockNode> ranges, List<Call> all) {
+      Set<Integer> outside = reachableFrom(0, at -> at != start, true);
+      List<Call> own =
+          select(all, reachableFrom(start, at -> !outside.contains(at), true)::contains);
+      return new ExceptionHandler(
+          ranges.stream()
+              .flatMap(range -> Stream.ofNullable(range.type))
+              .map(type -> type.replace('/', '.'))
+              .collect(Collectors.toSet()),
+          select(all, at -> ranges.stream().anyMatch(range -> covers(range, at))),
+          own,
+          select(
+              own,
+              call -> reachableFrom(call, at -> true, false).stream()
+                  .noneMatch(at -> outside.contains(at) || ResultFlow.returns(code.get(at)))));
     }
-    return instruction instanceof InvokeDynamicInsnNode lambda
-        ? List.of(new Call(line, "", lambda.name, parametersOf(lambda.desc)))
-        : List.of();
-  }
 
-  private static List<String> parametersOf(String descriptor) {
-    return List.of(Type.getArgumentTypes(descriptor)).stream()
-        .map(Type::getClassName)
-        .toList();
-  }
+    private static List<Call> select(List<Call> calls, IntPredicate byIndex) {
+      return calls.stream().filter(call -> byIndex.test(call.index)).toList();
+    }
 
-  private record Range(int start, int end, int handler, String type) {
-    static Range of(TryCatchBlockNode block, ControlFlow flow) {
-      return new Range(
-          flow.indexOf(block.start),
-          flow.indexOf(block.end),
-          flow.indexOf(block.handler),
-          block.type == null ? Throwable.class.getName() : block.type.replace('/', '.'));
+    private boolean covers(TryCatchBlockNode range, int at) {
+      return code.indexOf(range.start) <= at && at < code.indexOf(range.end);
+    }
+
+    private Set<Integer> reachableFrom(int first, IntPredicate passable, boolean withExceptions) {
+      Set<Integer> reached = new HashSet<>();
+      for (Deque<Integer> open = new ArrayDeque<>(List.of(first)); !open.isEmpty(); ) {
+        int at = open.pop();
+        if (passable.test(at) && reached.add(at)) {
+          open.addAll(successors.getOrDefault(at, Set.of()));
+          method.tryCatchBlocks.stream()
+              .filter(range -> withExceptions && covers(range, at))
+              .forEach(range -> open.add(code.indexOf(range.handler)));
+        }
+      }
+      return reached;
     }
   }
 }

@@ -21,7 +21,6 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** The instructions of one method, read from its class file. */
@@ -86,10 +85,6 @@ public final class MethodCode {
     return Stream.of(method.instructions.toArray())
         .filter(each -> each.getOpcode() >= 0)
         .toList();
-  }
-
-  List<TryCatchBlockNode> tryBlocks() {
-    return method.tryCatchBlocks;
   }
 
   static int lineOf(AbstractInsnNode instruction) {
