@@ -336,9 +336,10 @@
                 <exclude>io.supervised.spi.Sweep</exclude>
                 <exclude>io.supervised.spi.SweptBy</exclude>
               </excludes>
-              <!-- an internal class of the previous supervised-lock implements it -->
+              <!-- internal classes of the previous supervised-lock and supervised-workflow implement them -->
               <ignoreMissingClassesByRegularExpressions>
                 <ignoreMissingClassesByRegularExpression>io\.supervised\.spi\.Sweep.*</ignoreMissingClassesByRegularExpression>
+                <ignoreMissingClassesByRegularExpression>io\.supervised\.cdi\.repetition\.ObjectSnapshot.*</ignoreMissingClassesByRegularExpression>
               </ignoreMissingClassesByRegularExpressions>
             </parameter>
           </configuration>

@@ -187,13 +187,19 @@ final class InterceptedCall {
       previous.prepareRepetition(unit, invocation);
     }
     hiddenConflict = null;
-    if (entered != null && atomicCall != null && traits.others() == 0 && !traits.byReference()) {
+    if (unit != null
+        && entered != null
+        && atomicCall != null
+        && traits.others() == 0
+        && !traits.byReference()) {
       return runOnCopies(unit, atomicCall, invocation);
     }
-    // Fault Tolerance exists to repeat, so its methods pay for the comparison of arguments of any
-    // size.
+    // A method with Fault Tolerance expects retries, so its arguments can have any size.
     int limit = traits.faultTolerant() ? Integer.MAX_VALUE : ArgumentImages.MAX_OBJECTS;
-    Run run = new Run(unit, new RunArguments(invocation, units.imagesOf(invocation, limit)));
+    Run run = new Run(
+        unit,
+        new RunArguments(
+            invocation, units.imagesOf(invocation, limit), unit != null || traits.unit()));
     last = run;
     // An asynchronous interceptor has left the thread on which the unit would have begun.
     return unit == null && traits.unit() && !traits.ofEntity()
@@ -201,12 +207,14 @@ final class InterceptedCall {
         : run.perform(() -> proceedInTime(invocation));
   }
 
-  /** Neither the caller of a child nor Fault Tolerance sees what the method does to its arguments, so each run gets its own. */
+  /**
+   * Gives each run its own arguments, whose changes neither the entity's caller nor Fault Tolerance would see. That needs
+   * a unit: outside one, a change may record a call that is not undone.
+   */
   private @Nullable Object runOnCopies(
-      @Nullable UnitScope unit, CallTransactions call, InvocationContext invocation)
-      throws Exception {
+      UnitScope unit, CallTransactions call, InvocationContext invocation) throws Exception {
     Object[] received = invocation.getParameters().clone();
-    Run run = new Run(unit, new RunArguments(invocation, ArgumentImages.none(method)));
+    Run run = new Run(unit, new RunArguments(invocation, ArgumentImages.none(method), true));
     last = run;
     invocation.setParameters(call.copyOf(received));
     try {
@@ -225,7 +233,7 @@ final class InterceptedCall {
     }
     ofFailedUnit = null;
     RunArguments arguments =
-        new RunArguments(invocation, units.imagesOf(invocation, ArgumentImages.MAX_OBJECTS));
+        new RunArguments(invocation, units.imagesOf(invocation, ArgumentImages.MAX_OBJECTS), true);
     try {
       return units.begin(invocation, arguments.images(), invocation::proceed);
     } catch (Exception | Error thrown) {

@@ -71,6 +71,12 @@ interface RepetitionLog extends BasicLogger {
               + " @UnitOfWork on the child's method")
   SupervisedException callerNotReset(String method);
 
+  @Message(
+      id = 8625,
+      value =
+          "An interceptor continues after a failed attempt of %s, but the whole call is rolled back, because %s")
+  IllegalStateException notRepeatable(String method, String obstacle, @Cause Throwable cause);
+
   @Message(id = Message.NONE, value = "an interceptor has rejected its result")
   String resultRejected();
 }

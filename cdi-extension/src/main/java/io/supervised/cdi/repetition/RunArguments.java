@@ -1,6 +1,5 @@
 package io.supervised.cdi.repetition;
 
-import io.supervised.UnitAbortedException;
 import io.supervised.engine.codec.image.ValueImage;
 import io.supervised.engine.feature.unit.ArgumentImages;
 import io.supervised.engine.feature.unit.UnitLog;
@@ -20,13 +19,15 @@ final class RunArguments {
   private final Method method;
   private final @Nullable Object[] objects;
   private final ArgumentImages images;
+  private final boolean inUnit;
 
   /** Null until the run has failed. */
   private @Nullable Throwable failure;
 
   private Optional<String> changed = Optional.empty();
 
-  RunArguments(InvocationContext invocation, ArgumentImages images) {
+  RunArguments(InvocationContext invocation, ArgumentImages images, boolean inUnit) {
+    this.inUnit = inUnit;
     this.method = invocation.getMethod();
     this.objects = invocation.getParameters().clone();
     this.images = images;
@@ -60,7 +61,7 @@ final class RunArguments {
     changed = images.changed().map(UnitLog.LOG::changedBeforeRetry);
   }
 
-  /** Throws a {@link UnitAbortedException} unless the method can run with them again. */
+  /** Throws unless the method can run with them again. */
   void checkRepeatable() {
     if (failure == null) { // the interceptor has rejected the result
       runFailed(new IllegalStateException(RepetitionLog.LOG.resultRejected()));
@@ -68,14 +69,16 @@ final class RunArguments {
     refuse(changed.or(() -> images.notValue(part -> part.kind() != ValueImage.Kind.OPAQUE)));
   }
 
-  /** Throws a {@link UnitAbortedException} if a fallback would get other values than the failed run. */
+  /** Throws if a fallback would get other values than the failed run. */
   void checkUnchanged() {
     refuse(changed);
   }
 
   private void refuse(Optional<String> obstacle) {
     if (obstacle.isPresent() && failure != null) {
-      throw UnitLog.aborted(method, obstacle.get(), failure);
+      throw inUnit
+          ? UnitLog.aborted(method, obstacle.get(), failure)
+          : RepetitionLog.LOG.notRepeatable(UnitLog.nameOf(method), obstacle.get(), failure);
     }
   }
 }

@@ -63,8 +63,8 @@ final class UnitRunner implements Serializable {
       return supervisor()
           .runUnit(bean, method, MethodTraits.of(invocation).repeat(), arguments, () -> {
             if (attempted.getAndSet(true)) {
-              invocation.setParameters(
-                  original.clone()); // an inner interceptor may have set others
+              // An inner interceptor may have set other arguments.
+              invocation.setParameters(original.clone());
             }
             Object result = runOnce(invocation, body);
             if (result != null && MethodTraits.of(invocation).isAsynchronous()) {

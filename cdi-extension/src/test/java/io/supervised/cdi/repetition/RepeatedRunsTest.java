@@ -214,8 +214,20 @@ class RepeatedRunsTest {
     body = account -> failOnce();
     own.chargedAlone();
     runs.set(0);
-    own.drain(new ArrayDeque<>(List.of(10, 500)));
+    own.drainInUnit(new ArrayDeque<>(List.of(10, 500)));
     assertBalances(9, 0);
+  }
+
+  @Test
+  void outside_a_unit_a_retry_continues_with_a_changed_argument_only_if_nothing_was_undone() {
+    body = account -> failOnce();
+
+    assertThatThrownBy(() -> own.drain(new ArrayDeque<>(List.of(10, 500))))
+        .hasMessageStartingWith("SUPV08625");
+    runs.set(0);
+    own.payEach(other, new ArrayDeque<>(List.of(10, 500)));
+
+    assertBalances(0, 510);
   }
 
   @Test

@@ -219,6 +219,21 @@ final class RepeatingBeans {
       body.accept(this);
     }
 
+    @UnitOfWork
+    @Retry(jitter = 0)
+    public void drainInUnit(Queue<Integer> amounts) {
+      cents += amounts.remove();
+      body.accept(this);
+    }
+
+    @Retry(jitter = 0)
+    public void payEach(Account payee, Queue<Integer> amounts) {
+      while (!amounts.isEmpty()) {
+        payee.add(amounts.remove());
+        body.accept(this);
+      }
+    }
+
     public void alone() {
       body.accept(this);
     }
