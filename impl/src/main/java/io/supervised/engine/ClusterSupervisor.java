@@ -31,7 +31,6 @@ import io.supervised.engine.cluster.LateDataException;
 import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.tree.CarriedFields;
-import io.supervised.engine.feature.outbox.CallerTransaction;
 import io.supervised.engine.feature.outbox.EventsAfterCommit;
 import io.supervised.engine.feature.outbox.OutboxContainer;
 import io.supervised.engine.feature.unit.ArgumentImages;
@@ -391,16 +390,12 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       throws Exception {
     BlockingGuard.check(method.getName());
     slot.nodeFor("The unit of work " + method.getName() + "()", Optional.empty());
-    return new BeanUnit(slot.features().units(), bean, method)
-        .run(repeat, isInTransaction(), arguments, body);
+    return new BeanUnit(slot.features().units(), bean, method).run(repeat, arguments, body);
   }
 
   /** Whether this thread has a JTA transaction that has not ended. */
   public boolean isInTransaction() {
-    return slot.container
-        .transaction()
-        .filter(open -> open.state() != CallerTransaction.State.ENDED)
-        .isPresent();
+    return slot.features().units().transaction().isPresent();
   }
 
   /** Records the arguments of a method that may run again; {@code maxObjects} limits each of them. */

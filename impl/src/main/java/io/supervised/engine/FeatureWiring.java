@@ -55,6 +55,7 @@ final class FeatureWiring {
         parts.plan.hazards(),
         parts.formats,
         repeatsUnits,
+        container::transaction,
         parts.configuration.ownership().available());
     parts.lifecycle.reportsOne(
         () -> unitFeature.roles().inDoubt().problem(parts.hosting.segments::exists));

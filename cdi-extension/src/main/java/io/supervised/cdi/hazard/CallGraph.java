@@ -131,7 +131,6 @@ final class CallGraph {
             .computeIfAbsent(method.getDeclaringClass(), this::read)
             .getOrDefault(signature(method), List.of())
             .stream()
-            .filter(use -> use.step().kind() != Kind.OTHER)
             .map(use -> new Site(method, use))
             .toList());
   }
@@ -272,8 +271,7 @@ final class CallGraph {
               .flatMap(name -> methods.getOrDefault(name, List.of()).stream())
               .flatMap(use -> members.stream()
                   .limit(1)
-                  .map(any ->
-                      new Site(any, new MemberUse(use.step(), List.of(), false, use.factory()))))
+                  .map(any -> new Site(any, new MemberUse(use.step(), List.of(), false))))
               .filter(site -> site.step().kind() == Kind.LAMBDA || site.name().equals("<init>"))
               .toList();
         })

@@ -46,7 +46,7 @@ interface RepetitionLog extends BasicLogger {
       id = 8616,
       value =
           "An interceptor continues after a failed attempt of %s that has changed its own state and made a call without an idempotency key,"
-              + " so the whole call is rolled back. Add @ReadOnly to the called method if it changes nothing, give that call a key, or add @UnitOfWork")
+              + "  so the call fails, and only its own state is rolled back. Add @ReadOnly to the called method if it changes nothing, give that call a key, or add @UnitOfWork")
   String changesKept(String method);
 
   @Message(

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.child.executor.InterruptibleWork;
+import io.supervised.engine.feature.unit.UnitScope;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Synchronization;
@@ -93,6 +94,8 @@ public final class CommitGuard {
 
   /** Guards the transaction that has begun on this thread. */
   static void transactionBegan() {
+    UnitScope.transactionBegan();
+
     var _ = watchOfThisThread();
   }
 
@@ -117,7 +120,9 @@ public final class CommitGuard {
 
   /** Invokes a method inside the interceptor or the EJB container that may have begun a transaction for it. */
   static @Nullable Object intercept(InvocationContext invocation) throws Exception {
+    UnitScope.transactionBegan();
     Watch watch = watchOfThisThread();
+
     return watch == null || watch.inMethod ? invocation.proceed() : watch.around(invocation);
   }
 

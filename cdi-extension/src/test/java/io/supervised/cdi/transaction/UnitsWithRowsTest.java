@@ -176,7 +176,40 @@ class UnitsWithRowsTest {
   }
 
   @ApplicationScoped
+  static class Payments {
+    @Transactional
+    void save(String id, boolean conflict) throws SQLException {
+      ROWS.execute("INSERT INTO payment VALUES (?)", id);
+      if (conflict) {
+        conflictOnce(id);
+      }
+    }
+
+    @Transactional(Transactional.TxType.SUPPORTS)
+    void count() throws SQLException {
+      ROWS.execute("SELECT COUNT(*) FROM payment");
+    }
+  }
+
+  private static void conflictOnce(String id) {
+    if (FAILED.add(id)) {
+      throw UnitScope.current().failed(new UnitConflictException("forced"));
+    }
+  }
+
+  @ApplicationScoped
   static class Bank {
+    @Inject
+    Payments payments;
+
+    @UnitOfWork
+    void payAndSave(String id, boolean conflictInTransaction) throws SQLException {
+      payments.count();
+      payments.save(id, conflictInTransaction);
+      wallet(id).add(1);
+      conflictOnce(id);
+    }
+
     @UnitOfWork
     void run(Runnable work) {
       work.run();
@@ -187,18 +220,14 @@ class UnitsWithRowsTest {
     void pay(String id) throws SQLException {
       ROWS.execute("INSERT INTO payment VALUES (?)", id);
       wallet(id).add(1);
-      if (FAILED.add(id)) {
-        throw UnitScope.current().failed(new UnitConflictException("forced"));
-      }
+      conflictOnce(id);
     }
 
     @UnitOfWork
     @Transactional(Transactional.TxType.NOT_SUPPORTED)
     void payWithoutRows(String id) {
       wallet(id).add(1);
-      if (FAILED.add(id)) {
-        throw UnitScope.current().failed(new UnitConflictException("forced"));
-      }
+      conflictOnce(id);
     }
   }
 
@@ -227,6 +256,7 @@ class UnitsWithRowsTest {
         Invoice.class,
         Wallet.class,
         Bank.class,
+        Payments.class,
         Session.class);
     node = application.supervisor();
   }
@@ -325,6 +355,22 @@ class UnitsWithRowsTest {
 
     assertThat(List.of(wallet("twice").add(0), wallet("apart").add(0))).containsOnly(1);
     assertThat(Stream.of("twice", "apart")).allMatch(node.entities(Wallet.class)::delete);
+  }
+
+  @Test
+  void a_unit_is_repeated_only_until_a_transaction_within_it_has_committed() throws Exception {
+    Bank bank = application.get(Bank.class);
+    assertThat(catchThrowable(() -> bank.payAndSave("saved", false)))
+        .isInstanceOf(UnitAbortedException.class)
+        .hasMessageContaining("has committed a JTA transaction");
+    bank.payAndSave("undone", true);
+
+    for (String id : List.of("saved", "undone")) {
+      assertThat(ROWS.execute("SELECT COUNT(*) FROM payment WHERE invoice = ?", id))
+          .isOne();
+    }
+    assertThat(List.of(wallet("saved").add(0), wallet("undone").add(0))).containsExactly(0, 1);
+    assertThat(Stream.of("saved", "undone")).allMatch(node.entities(Wallet.class)::delete);
   }
 
   /** Runs a transfer whose participant can no longer start once it has voted. */

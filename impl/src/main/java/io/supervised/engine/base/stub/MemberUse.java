@@ -10,15 +10,9 @@ import java.util.Set;
  * @param operands the possible origins of each operand, beginning with the receiver if there is one. A lambda or method
  *     reference has only the operands that it captures.
  * @param caught whether the method can return normally after an exception of the instruction
- * @param factory for a lambda, the descriptor of the captured types and its interface; otherwise empty
+ *
  */
-public record MemberUse(Step step, List<Set<Step>> operands, boolean caught, String factory) {
-
-  /** The member of a step that creates an array. */
-  public static final String ARRAY = "[";
-
-  /** The member of a step that creates an array with further arrays in it. */
-  public static final String ARRAYS = "[[";
+public record MemberUse(Step step, List<Set<Step>> operands, boolean caught) {
 
   /** What an instruction does. */
   public enum Kind {
@@ -29,8 +23,8 @@ public record MemberUse(Step step, List<Set<Step>> operands, boolean caught, Str
     READ,
     WRITE,
     /**
-     * Calls a method that depends on the receiver's class. The accesses to arrays and monitors count as the methods
-     * {@code get}, {@code set} and {@code lock} without an owner.
+     * Calls a method that depends on the receiver's class. The accesses to arrays count as the methods {@code get} and
+     * {@code set} without an owner.
      */
     CALL,
     /** Calls a static method, a constructor or the method of a superclass. */
@@ -40,7 +34,7 @@ public record MemberUse(Step step, List<Set<Step>> operands, boolean caught, Str
     RETURN,
     /** Loads 0 or false. */
     ZERO,
-    /** As a use, it assigns a static field, or is a dynamic call such as a concatenation, which has no member. */
+    /** Any other origin of a value, such as a constant or a static field. */
     OTHER
   }
 

@@ -35,6 +35,8 @@ import org.objectweb.asm.tree.analysis.SourceValue;
 /** Finds the {@link MemberUse}s of a class by data-flow analysis. */
 public final class MemberUseReader {
 
+  private static final Set<Kind> ONLY_ORIGINS = Set.of(Kind.NEW, Kind.ZERO, Kind.OTHER);
+
   private final MethodNode method;
   private final Map<Integer, Set<Integer>> successors = new HashMap<>();
   private final Analyzer<SourceValue> analyzer = new Analyzer<>(new Origins()) {
@@ -94,23 +96,17 @@ public final class MemberUseReader {
       Frame<SourceValue> frame = frames[index];
       AbstractInsnNode at = method.instructions.get(index);
       Step step = stepOf(at);
-      if (frame != null && isUse(at, step.kind())) {
+      if (frame != null && !ONLY_ORIGINS.contains(step.kind())) {
         List<Set<Step>> operands = IntStream.range(
                 frame.getStackSize() - operandsOf(at), frame.getStackSize())
             .mapToObj(slot -> frame.getStack(slot).insns.stream().map(this::stepOf))
             .map(origins -> origins.collect(Collectors.toSet()))
             .toList();
-        String factory = step.kind() == Kind.LAMBDA ? ((InvokeDynamicInsnNode) at).desc : "";
-        uses.add(new MemberUse(step, operands, isCaught(index), factory));
+
+        uses.add(new MemberUse(step, operands, isCaught(index)));
       }
     }
     return uses;
-  }
-
-  private static boolean isUse(AbstractInsnNode at, Kind kind) {
-    return kind == Kind.OTHER
-        ? at.getOpcode() == Opcodes.PUTSTATIC || at instanceof InvokeDynamicInsnNode
-        : kind != Kind.NEW && kind != Kind.ZERO;
   }
 
   private Step stepOf(AbstractInsnNode at) {
@@ -144,10 +140,9 @@ public final class MemberUseReader {
     }
     return switch (at.getOpcode()) {
       case Opcodes.AALOAD -> new Step(Kind.CALL, "", "get", index);
-      case Opcodes.MONITORENTER -> new Step(Kind.CALL, "", "lock", index);
+
       case Opcodes.NEW -> new Step(kind, ((TypeInsnNode) at).desc, "", index);
-      case Opcodes.NEWARRAY, Opcodes.ANEWARRAY -> new Step(kind, "", MemberUse.ARRAY, index);
-      case Opcodes.MULTIANEWARRAY -> new Step(kind, "", MemberUse.ARRAYS, index);
+
       default -> new Step(kind, "", "", index);
     };
   }

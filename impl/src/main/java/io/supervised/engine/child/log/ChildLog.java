@@ -358,12 +358,12 @@ public interface ChildLog extends BasicLogger {
   @Message(
       id = 8200,
       value =
-          "Entity '%s' is held by another unit of work, or is being replaced. This unit is rolled back and repeated; do not catch this exception")
+          "Entity '%s' is held by another unit of work, or is being replaced. This attempt is rolled back; do not catch the exception within the unit")
   String heldByUnit(String entity);
 
   @Message(
       id = 8201,
       value =
-          "This attempt of a unit of work cannot continue: %s. The unit is rolled back and repeated; do not catch this exception")
+          "This attempt of a unit of work cannot continue: %s. It is rolled back; do not catch the exception within the unit")
   String attemptInterrupted(String why);
 }

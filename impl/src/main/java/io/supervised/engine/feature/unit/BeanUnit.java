@@ -32,20 +32,16 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
    * Returns or throws what the body does.
    *
    * @param repeat as the method's annotation says
-   * @param inTransaction whether the caller has a transaction, which would keep the rows of each attempt
+   *
    */
   public @Nullable Object run(
-      boolean repeat,
-      boolean inTransaction,
-      ArgumentImages arguments,
-      Callable<@Nullable Object> body)
-      throws Exception {
+      boolean repeat, ArgumentImages arguments, Callable<@Nullable Object> body) throws Exception {
     node.checkAvailable();
     RepetitionRule rule = new RepetitionRule(
-        method, node.formats(), () -> arguments.changed().map(UnitLog.LOG::changedArgument));
+        method, node, () -> arguments.changed().map(UnitLog.LOG::changedArgument));
     if (!repeat) {
       rule.runOnce(UnitLog.LOG.declaredOnce(UnitLog.nameOf(method)));
-    } else if (inTransaction) {
+    } else if (node.transaction().isPresent()) {
       rule.runOnce(UnitLog.LOG.inTransaction());
     } else {
       arguments.notValue().ifPresent(rule::runOnce);

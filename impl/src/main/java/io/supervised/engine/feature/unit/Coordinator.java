@@ -117,7 +117,7 @@ final class Coordinator {
 
   /** Each attempt gets copies of the arguments, so only the annotation can prevent a repetition. */
   private RepetitionRule ruleOf(Method method) {
-    RepetitionRule rule = new RepetitionRule(method, node.formats(), Optional::empty);
+    RepetitionRule rule = new RepetitionRule(method, node, Optional::empty);
     if (!UnitRules.repeats(child.bean().type(), method)) {
       rule.runOnce(UnitLog.LOG.declaredOnce(UnitLog.nameOf(method)));
     }

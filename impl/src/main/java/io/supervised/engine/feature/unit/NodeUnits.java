@@ -13,16 +13,19 @@ import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.child.unit.UnitRequest.Kind;
 import io.supervised.engine.child.unit.Verdict;
+import io.supervised.engine.feature.outbox.CallerTransaction;
 import io.supervised.engine.feature.unique.Claim;
 import io.supervised.engine.feature.unique.ClaimCluster;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The services that the units of work of one node share: transport, timers and counters. Thread-safe. */
@@ -68,6 +71,7 @@ public final class NodeUnits {
   private final Hazards hazards;
   private final FormatGate formats;
   private final BooleanSupplier repeatsUnits;
+  private final Supplier<Optional<CallerTransaction>> transaction;
 
   /** Whether an entity can run on both sides of a network partition. */
   private final boolean severalOwners;
@@ -82,6 +86,7 @@ public final class NodeUnits {
       Hazards hazards,
       FormatGate formats,
       BooleanSupplier repeatsUnits,
+      Supplier<Optional<CallerTransaction>> transaction,
       boolean severalOwners) {
     this.threads = threads;
     this.transport = transport;
@@ -90,6 +95,8 @@ public final class NodeUnits {
     this.hazards = hazards;
     this.formats = formats;
     this.repeatsUnits = repeatsUnits;
+    this.transaction = transaction;
+
     this.severalOwners = severalOwners;
   }
 
@@ -116,6 +123,11 @@ public final class NodeUnits {
   /** Whether a test wants each repeatable unit to be repeated once. */
   boolean repeatsUnits() {
     return repeatsUnits.getAsBoolean();
+  }
+
+  /** The JTA transaction of this thread, unless it has ended. */
+  public Optional<CallerTransaction> transaction() {
+    return transaction.get().filter(open -> open.state() != CallerTransaction.State.ENDED);
   }
 
   ClaimCluster claims() {

@@ -1,7 +1,6 @@
 package io.supervised.engine.feature.unit;
 
 import io.supervised.UnitAbortedException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.commit.Refusals;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.unit.UnitConflictException;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class RepetitionRule {
 
   private final Method method;
-  private final FormatGate formats;
+  private final NodeUnits node;
   private final Supplier<Optional<String>> changedArgument;
 
   /** Why the unit runs once; null while it can be repeated. */
@@ -25,9 +24,9 @@ final class RepetitionRule {
    *
    * @param changedArgument describes the first argument that differs from the original, and the remedy
    */
-  RepetitionRule(Method method, FormatGate formats, Supplier<Optional<String>> changedArgument) {
+  RepetitionRule(Method method, NodeUnits node, Supplier<Optional<String>> changedArgument) {
     this.method = method;
-    this.formats = formats;
+    this.node = node;
     this.changedArgument = changedArgument;
   }
 
@@ -38,13 +37,23 @@ final class RepetitionRule {
     }
   }
 
+  /** If the transaction of this thread commits, no rollback of the unit removes its rows, so the unit runs once. */
+  void watchTransaction() {
+    node.transaction()
+        .ifPresent(open -> open.attachment(this, () -> committed -> {
+          if (committed) {
+            runOnce(UnitLog.LOG.committedTransaction());
+          }
+        }));
+  }
+
   boolean runsOnce() {
     return once != null;
   }
 
   /** A node of an earlier format level cannot let a unit wait, so any conflict then ends it. */
   boolean waits() {
-    return runsOnce() && formats.allows(JoinedCall.WAITING_LEVEL);
+    return runsOnce() && node.formats().allows(JoinedCall.WAITING_LEVEL);
   }
 
   /** Called at a conflict. Returns whether the unit waits from now on, because an argument has changed. */

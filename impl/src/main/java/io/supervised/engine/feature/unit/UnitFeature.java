@@ -6,10 +6,13 @@ import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallSender;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.feature.outbox.CallerTransaction;
 import io.supervised.engine.feature.unique.ClaimCluster;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The units of work that a node coordinates, and the roles of its children in them. */
 public record UnitFeature(NodeUnits units, UnitRoles roles) {
@@ -18,6 +21,7 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
    * Connects units of work to a node.
    *
    * @param repeatsUnits whether a test wants each repeatable unit to be repeated once
+   * @param transaction that of the current thread
    * @param available whether children run on both sides of a network partition
    */
   public static UnitFeature install(
@@ -30,6 +34,7 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
       Hazards hazards,
       FormatGate formats,
       BooleanSupplier repeatsUnits,
+      Supplier<Optional<CallerTransaction>> transaction,
       boolean available) {
     CallSender sender = router.sender();
     NodeUnits units = new NodeUnits(
@@ -40,6 +45,7 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
         hazards,
         formats,
         repeatsUnits,
+        transaction,
         available);
     UnitRoles roles = new UnitRoles(units);
     roles.attachTo(host);

@@ -189,14 +189,15 @@ public interface UnitLog extends BasicLogger {
   @Message(
       id = 8257,
       value =
-          "%s has repeat = false, but a participant calls it in a unit of work that may be repeated, so that unit is rolled back."
+          "%s has repeat = false, but runs in a participant of a unit of work that may be repeated, so that unit is rolled back."
               + " Set repeat = false on the method that begins the unit")
   IllegalStateException onceInRepeatedUnit(String method);
 
   @Message(
       id = 8610,
       value =
-          "%s was rolled back and has changed no entity. It cannot run again, because %s. The attempt ended with: %s")
+          "%s was rolled back and has changed no entity. It cannot run again, because %s. After a deadlock, call the entities of all"
+              + " units in the same order; after a long wait, raise the @Deadline. The attempt ended with: %s")
   UnitAbortedException aborted(String method, String obstacle, String failure);
 
   /** A conflict is an internal exception, so only its text reaches the caller. */
@@ -216,10 +217,7 @@ public interface UnitLog extends BasicLogger {
     return method.getDeclaringClass().getName() + "." + method.getName() + "()";
   }
 
-  @Message(
-      id = Message.NONE,
-      value =
-          "%s has repeat = false. Call the entities of all units in the same order, or repeat the call with new arguments")
+  @Message(id = Message.NONE, value = "%s has repeat = false. Repeat the call with new arguments")
   String declaredOnce(String method);
 
   @Message(
@@ -228,6 +226,13 @@ public interface UnitLog extends BasicLogger {
           "its caller's transaction would keep the rows of both attempts. Repeat the whole transaction, or give a unit that"
               + " needs no rows the transaction type NOT_SUPPORTED")
   String inTransaction();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "it has committed a JTA transaction, whose rows remain. Write rows before or after the unit, and give a method that"
+              + " only reads the transaction type SUPPORTS")
+  String committedTransaction();
 
   @Message(
       id = Message.NONE,

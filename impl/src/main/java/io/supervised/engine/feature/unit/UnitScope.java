@@ -145,6 +145,14 @@ public final class UnitScope {
     }
   }
 
+  /** Reports that this thread may have begun a JTA transaction, if the running task is the method that has begun a unit. */
+  public static void transactionBegan() {
+    UnitScope scope = current();
+    if (scope != null && scope.rule != null) {
+      scope.rule.watchTransaction();
+    }
+  }
+
   /** Records that the keyed method of an ordinary bean has run, or was answered from its receipt. */
   public void keyed(String receipt, CallIdentity.Keyed key, boolean replayed) {
     footprint.keyed(receipt, key, replayed);

@@ -63,7 +63,15 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
         MAILBOX, threads, () -> true, listener, world.time.withZone(ZoneOffset.UTC), Journal.CODEC);
     this.claims = new SimulatedClaims(world, this);
     this.units = new NodeUnits(
-        threads, this, this, claims, new Hazards(true), world::level, () -> false, false);
+        threads,
+        this,
+        this,
+        claims,
+        new Hazards(true),
+        world::level,
+        () -> false,
+        Optional::empty,
+        false);
     new UnitRoles(units).attachTo(host);
   }
 

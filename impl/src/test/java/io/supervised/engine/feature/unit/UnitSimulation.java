@@ -280,7 +280,7 @@ final class UnitSimulation {
   private Object runInBean(Operation operation) throws Exception {
     ArgumentImages none = ArgumentImages.none(Journal.COORDINATE);
     return new BeanUnit(client.units, Journal.class, Journal.COORDINATE)
-        .run(!operation.once(), false, none, () -> {
+        .run(!operation.once(), none, () -> {
           Journal.complete(history.begin(operation.number(), client), 0, client, history);
           return null;
         });
