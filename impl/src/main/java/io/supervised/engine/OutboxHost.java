@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import io.supervised.engine.feature.outbox.CallerTransaction;
+import io.supervised.engine.child.commit.CallerTransaction;
 import io.supervised.engine.feature.outbox.LibraryOutbox;
 import io.supervised.engine.feature.outbox.NodeOutbox;
 import io.supervised.engine.node.Node;

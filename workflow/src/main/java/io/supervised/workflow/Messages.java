@@ -189,7 +189,7 @@ final class Messages {
 
   static StuckException repeatedName(String name) {
     return mistake("SUPV08716: The run uses the name '" + name
-        + "' twice. In a loop, append the id of the item to the name");
+        + "' twice. Give a clean-up its own name, and in a loop append the id of the item");
   }
 
   static StuckException tooManyOperations(String name) {
@@ -317,9 +317,10 @@ final class Messages {
   }
 
   static void logCaughtSuspension(Class<?> workflow) {
-    warnOnce("SUPV08732: The workflow " + workflow.getName()
-        + " has caught the error that suspends it, so its handler runs although nothing has failed."
-        + " Catch WorkflowFailure instead of Throwable or Error");
+    warnOnce(
+        "SUPV08732: The workflow " + workflow.getName()
+            + " has caught the error that suspends it, so its handler runs although nothing has failed."
+            + " Catch WorkflowFailure instead of Throwable or Error, and let no finally block return or throw");
   }
 
   static void logVaryingOrder(Class<?> value, Class<?> table) {

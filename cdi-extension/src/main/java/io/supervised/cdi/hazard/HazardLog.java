@@ -104,7 +104,8 @@ interface HazardLog extends BasicLogger {
       value =
           "%s has a step of a workflow in a finally block, in the close() of a resource or in a handler of errors (line %d),"
               + " which a cancellation would skip. Before the try, write steps.onEnd(() -> steps.run(...)) instead, or"
-              + " steps.onFailure(...) if the step undoes others. Keep its name, so that the runs in progress continue")
+              + " steps.onFailure(...) if the step undoes others. Keep its name, so that the runs in progress continue."
+              + " If a condition keeps the block from taking the step, accept this message with @AcceptUnsafe")
   String stepInCleanUp(String place, int line);
 
   @Message(

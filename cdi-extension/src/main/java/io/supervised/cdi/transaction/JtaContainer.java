@@ -3,7 +3,7 @@ package io.supervised.cdi.transaction;
 import io.supervised.cdi.definition.LibraryBeans;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
-import io.supervised.engine.feature.outbox.CallerTransaction;
+import io.supervised.engine.child.commit.CallerTransaction;
 import io.supervised.engine.feature.outbox.OutboxContainer;
 import io.supervised.spi.OutboxReceiver;
 import jakarta.enterprise.inject.spi.BeanManager;

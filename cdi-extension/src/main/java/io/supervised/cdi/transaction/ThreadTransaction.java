@@ -1,6 +1,6 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.feature.outbox.CallerTransaction;
+import io.supervised.engine.child.commit.CallerTransaction;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.outbox;
 
+import io.supervised.engine.child.commit.CallerTransaction;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

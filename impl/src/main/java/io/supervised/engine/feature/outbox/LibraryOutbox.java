@@ -6,6 +6,7 @@ import io.supervised.engine.base.database.SqlErrors;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.monitor.BlockingGuard;
+import io.supervised.engine.child.commit.CallerTransaction;
 import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.feature.unit.UnitScope;
 import io.supervised.spi.Failures;

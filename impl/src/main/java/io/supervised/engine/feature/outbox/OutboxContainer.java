@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.outbox;
 
+import io.supervised.engine.child.commit.CallerTransaction;
 import io.supervised.spi.OutboxReceiver;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.supervised.engine.feature.outbox;
 
 import io.supervised.engine.base.database.SqlErrors;
 import io.supervised.engine.base.thread.Waits;
+import io.supervised.engine.child.commit.CallerTransaction;
 import io.supervised.engine.registry.store.backend.OutboxRows;
 import io.supervised.engine.registry.store.backend.OutboxRows.Row;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package io.supervised.engine.feature.outbox;
+package io.supervised.engine.child.commit;
 
 import java.util.function.Supplier;
 
