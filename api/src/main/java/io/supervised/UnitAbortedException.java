@@ -5,7 +5,7 @@ package io.supervised;
  * the parameter or the setting that prevents the repetition, and the remedy.
  *
  * <p>This is not a {@link NotExecutedException}, because the method has run: it may have consumed or changed its
- * arguments, or written rows in its caller's transaction. Repeat the call only with new arguments, and in a new
+ * arguments, or written rows in a JTA transaction. Repeat the call only with new arguments, and in a new
  * transaction.
  */
 public class UnitAbortedException extends SupervisedException {

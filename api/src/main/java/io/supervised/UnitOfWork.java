@@ -35,8 +35,8 @@ import java.lang.annotation.Target;
  * <p>A unit that conflicts with another one, or loses a node, is rolled back and repeated until its {@link Deadline}. <strong>The method can therefore run several times</strong>, and
  * should have no effect outside entities. An entity gets new copies of its arguments for each attempt. The node never changes the
  * arguments of an ordinary bean, and repeats its unit only while they are values that serialize to the same bytes. With any other
- * argument, such as a lambda, or in a JTA transaction of its caller, the unit runs once, as with {@link #repeat() repeat = false}. A unit
- * that is rolled back and cannot be repeated throws a {@link UnitAbortedException}.
+ * argument, such as a lambda, in a JTA transaction of its caller, or once it has committed one, the unit runs once, as with
+ * {@link #repeat() repeat = false}. A unit that is rolled back and cannot be repeated throws a {@link UnitAbortedException}.
  *
  * <p>If an interceptor such as {@code @Retry} or {@code @Fallback} continues after a failed run of the method, nothing
  * of that run commits. If the run cannot be rolled back alone, the unit fails with an {@link IllegalStateException}.
