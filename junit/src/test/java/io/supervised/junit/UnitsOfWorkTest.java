@@ -18,6 +18,7 @@ import io.supervised.Receive;
 import io.supervised.Reminder;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
+import io.supervised.UnitAbortedException;
 import io.supervised.UnitOfWork;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
@@ -370,7 +371,7 @@ class UnitsOfWorkTest {
   private static <T> T untilKnown(Supplier<T> keyed) {
     try {
       return keyed.get();
-    } catch (OutcomeUnknownException repeatable) {
+    } catch (OutcomeUnknownException | UnitAbortedException repeatable) {
       return untilKnown(keyed);
     }
   }

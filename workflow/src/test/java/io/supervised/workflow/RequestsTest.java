@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Supervisor;
+import io.supervised.UnitOfWork;
 import io.supervised.junit.SupervisedCluster;
+import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -16,6 +18,15 @@ class RequestsTest extends ScriptedRuns {
 
   private final Semaphore gate = new Semaphore(0);
 
+  /** Keeps the test kit from rolling a unit back, after which a cancellation would replace it. */
+  @ApplicationScoped
+  static class Once {
+    @UnitOfWork(repeat = false)
+    void pass(Semaphore gate) throws InterruptedException {
+      gate.acquire();
+    }
+  }
+
   private void passGate() throws InterruptedException {
     gate.acquire();
     gate.release();
@@ -24,7 +35,7 @@ class RequestsTest extends ScriptedRuns {
   @Test
   void requests_during_a_unit_precede_the_next_step() {
     start(steps -> {
-      steps.unit("reserve", () -> passGate());
+      steps.unit("reserve", () -> cluster.node(0).get(Once.class).pass(gate));
       String reply = steps.await("reply", GO, DAY).orElseThrow();
       steps.onFailure(() -> effect(steps, "undo " + reply));
       effect(steps, "ship");
