@@ -8,8 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Accepts findings of unsafe code in one method or constructor, including its lambdas and anonymous classes. The node
- * then neither reports them, nor refuses them with {@code supervised.strict=true}. The code runs as it does without
- * that setting, so it can give a wrong result if the finding is true.
+ * then runs the code instead of refusing it, so the code can give a wrong result if the finding is true.
  *
  * <pre>{@code
  * @UnitOfWork
@@ -21,8 +20,7 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Annotate the first method that the message names, or the one that contains the reported statement. The annotation
- * has no effect on code that the node refuses even without {@code supervised.strict}, except for {@code SUPV08603},
- * {@code SUPV08609}, {@code SUPV08613}, {@code SUPV08616}, {@code SUPV08752} and {@code SUPV08753}.
+ * accepts only the findings that the manual lists as unsafe code, and no invalid definition of a bean.
  * On a constructor of a supervised
  * bean, it accepts the findings about EJB annotations ({@code SUPV02810}, {@code SUPV02811}) for the whole bean.
  */

@@ -39,7 +39,7 @@ import java.lang.annotation.Target;
  *
  * <p>The bean is no EJB, so only {@code @Transactional} gives its methods a container-managed
  * transaction. The deployment reports each EJB annotation that has no effect, with its replacement.
- * With {@code supervised.strict=true}, it fails for those that can give a wrong result.
+ * It fails for those that can give a wrong result.
  *
  * <p>Durations are written with a unit ({@code 5s}) or in ISO-8601 ({@code PT5S}). The annotation
  * can also be applied through a stereotype. Subclasses do not inherit it.

@@ -45,15 +45,15 @@ import java.lang.annotation.Target;
  * fails if it finds such a call.
  *
  * <p>{@link Entities#read} and {@link Entities#ifExists} see the changes of the unit, which is repeated unless their answers still hold at its
- * end. Queries take no lock and see only committed states, so check their results by calls. The node warns of a
- * lookup that cannot join, and of a query of a type that the unit has changed; with {@code supervised.strict=true}, it
+ * end. Queries take no lock and see only committed states, so check their results by calls. A
+ * lookup that cannot join, or a query of a type that the unit has changed,
  * rolls the unit back with an {@link IllegalStateException}.
  *
  * <p>A unit refuses asynchronous and one-way calls, watches, calls to children that are no entities, and operations on other children, such as their deletion. With {@code @Transactional} and {@link TransactionalState}, the
  * rows that the annotated method of an entity writes commit with the unit. No other transaction takes part.
  *
  * <p>As with any interceptor binding, a call that a bean makes to its own method begins no unit. The deployment
- * warns of such calls, or fails with {@code supervised.strict=true}.
+ * fails for such calls.
  * These checks are incomplete, and {@link AcceptUnsafe} accepts a single finding.
  *
  * <p>On a type, the annotation applies to all methods.

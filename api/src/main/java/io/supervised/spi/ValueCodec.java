@@ -34,7 +34,7 @@ public interface ValueCodec {
    *
    * @param encoded a result of {@link #encode}, also from another release
    * @return the value
-   * @throws io.supervised.SerializationException as {@link #decode} does, and on a strict node if a field would be lost
+   * @throws io.supervised.SerializationException as {@link #decode} does, and if a field would be lost
    */
   Object decodeForDelivery(byte[] encoded);
 }

@@ -71,7 +71,7 @@ final class Deployment {
   private final LibraryBeans libraries = new LibraryBeans();
   private final CodeInspection code = new CodeInspection();
   private final List<String> problems = new ArrayList<>();
-  private final List<String> hazards = new ArrayList<>();
+
   private final Map<Class<?>, List<String>> unusableSchedules = new HashMap<>();
   private final List<Interceptor<?>> interceptors = new ArrayList<>();
   private final ContainerAdapter adapter;
@@ -302,17 +302,12 @@ final class Deployment {
     return code;
   }
 
-  /** Returns one message for each hazard that {@link #configured} has found. */
-  List<String> hazards() {
-    return List.copyOf(hazards);
-  }
-
   private void inspect(List<SupervisedBean> configured, BeanManager container) {
     problems.addAll(code.inspectWorkflows(beans.keySet()));
     CodeInspection.Findings found =
         code.inspect(beans.keySet(), units::has, adapter.interceptsSelfInvocation());
     problems.addAll(found.refusals());
-    hazards.addAll(found.hazards());
+
     types.forEach((type, declared) -> {
       Optional<BeanPolicy> policy = configured.stream()
           .filter(bean -> bean.type() == type)
@@ -329,8 +324,8 @@ final class Deployment {
       if (objection.isPresent()) {
         objectTo(type, objection.get());
       } else if (policy.isPresent()) { // a disabled or replaced bean has no children
-        hazards.addAll(schedules);
-        conversion.hazard().ifPresent(hazards::add);
+        problems.addAll(schedules);
+        conversion.hazard().ifPresent(problems::add);
         conversion.warn();
       }
     });

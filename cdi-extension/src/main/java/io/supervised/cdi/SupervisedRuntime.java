@@ -192,10 +192,6 @@ public final class SupervisedRuntime {
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(observerProblems);
     problems.addAll(config.problems());
-    List<String> hazards = deployment.hazards();
-    if (configuration.strict()) {
-      problems.addAll(hazards);
-    }
     List<String> transactional = configured.stream()
         .filter(SupervisedBean::hasTransactionalState)
         .map(bean -> bean.type().getName())
@@ -227,9 +223,6 @@ public final class SupervisedRuntime {
         .findWith(
             () -> deployment.libraries().instancesOf(WorkCatalog.class, container),
             () -> deployment.libraries().instancesOf(LockCatalog.class, container));
-    if (problems.isEmpty()) {
-      hazards.forEach(supervisor().hazards()::report);
-    }
   }
 
   private List<String> resolveHandlers(BeanManager container) {

@@ -7,7 +7,6 @@
  *
  * <ul>
  *   <li>Users and roles: {@code context.IdentityLookup}, {@code context.ThreadIdentity}, {@code context.RoleRules}.
- *   <li>Strict nodes ({@code supervised.strict}): {@code problem.Hazards}, {@code hazard.CodeInspection}.
  *   <li>Retries in a unit, and unsafe code: {@code repetition.RunInterceptors}, {@code repetition.InterceptedCall},
  *       {@code repetition.RunArguments}, {@code hazard.CodeInspection}.
  *   <li>Quarkus: {@code quarkus.QuarkusExtension}, {@code SupervisedRuntime}.

@@ -27,8 +27,7 @@ import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.api.Test;
 
-/** Right programs that the node cannot tell from wrong ones. They keep their results, but it may warn, or they must accept its finding. */
-@Deployment.MayWarn
+/** Right programs that the node cannot tell from wrong ones. They keep their results, but must accept its finding. */
 class AmbiguousCodeTest extends Programs {
 
   @InterceptorBinding
@@ -181,6 +180,7 @@ class AmbiguousCodeTest extends Programs {
     Entities<Account> accounts;
 
     @UnitOfWork
+    @AcceptUnsafe("SUPV08253")
     public void collect(String month, String... ids) {
       for (String id : ids) {
         accounts.get(id).charge(month, 3);

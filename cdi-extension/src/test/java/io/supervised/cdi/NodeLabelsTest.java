@@ -100,8 +100,8 @@ class NodeLabelsTest {
   @Test
   void a_strict_node_warns_once_of_each_limit_that_cannot_be_reached() {
     LogCapture log = new LogCapture();
-    try (Application application = Application.start(
-        PORT, Map.of("supervised.strict", "true"), Unreachable.class, Reachable.class)) {
+    try (Application application =
+        Application.start(PORT, Map.of(), Unreachable.class, Reachable.class)) {
       assertThat(log.with("SUPV08823")).singleElement().asString().contains("'unreachable'");
       for (String name : List.of("first", "second")) {
         application

@@ -198,10 +198,6 @@ public class RollingDeploymentTest {
 
   private record Node(Application application, Requests requests) {
 
-    String mismatches() {
-      return supervisor().hazards().problems().toString();
-    }
-
     ClusterSupervisor supervisor() {
       return application.supervisor();
     }
@@ -265,8 +261,13 @@ public class RollingDeploymentTest {
         done.set(true);
       }
       assertThat(load.get()).isPositive();
-      await().atMost(SOON).until(() -> next.ask("calls", "note").equals(10));
-      assertThat(next.mismatches() + peer.mismatches()).contains("SUPV04008", "urgency");
+      await()
+          .atMost(SOON)
+          .untilAsserted(() ->
+              assertThat(next.supervisor().problems().toString()).contains("delivery-parked"));
+      assertThat(next.ask("calls", "note"))
+          .as("a message that would lose a field")
+          .isEqualTo(0);
       stop(peer);
       next.ask("postpone", "letter");
 
@@ -278,7 +279,7 @@ public class RollingDeploymentTest {
           .untilAsserted(() -> assertThat(back.supervisor().problems().affectedByKind())
               .containsKey("delivery-parked"));
       assertThat(back.ask("calls", "letter"))
-          .as("a strict node delivers nothing incomplete")
+          .as("a node delivers nothing incomplete")
           .isEqualTo(0);
       assertThat(back.ask("address", "component")).isEqualTo("Address[city=Oslo]");
 
@@ -314,9 +315,9 @@ public class RollingDeploymentTest {
 
     next.supervisor().move("offer/credited", "next");
     assertThat(old.ask("quote", "credited")).isEqualTo("Quote[article=book, price=12]");
-    assertThat(next.mismatches()).doesNotContain("SUPV02155");
-    assertThat(old.ask("probe-quote", "probe@next")).isEqualTo("Quote[article=book, price=0]");
-    assertThat(next.mismatches()).contains("SUPV02155", "price");
+
+    assertThatThrownBy(() -> old.ask("probe-quote", "probe@next"))
+        .hasMessageContainingAll("SUPV02155", "price");
   }
 
   private static void anOldNodePassesOnNewFields(Node old, Node next) throws Exception {
@@ -425,8 +426,6 @@ public class RollingDeploymentTest {
     Map<String, String> settings = Map.of(
         "supervised.node.name",
         name,
-        "supervised.strict",
-        Boolean.toString(name.equals("back")),
         "supervised.segments",
         Integer.toString(SEGMENTS),
         "supervised.registry",

@@ -13,7 +13,6 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.WorkCatalogs;
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.CallRouter;
@@ -125,7 +124,6 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
         loader,
         new ChildReferences(types, this::anyChild),
         subscriptions,
-        new Hazards(configuration.strict()),
         new CarriedFields());
   }
 
@@ -422,11 +420,6 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   /** The units of work that this node has coordinated; empty if it is not running. */
   public Optional<NodeUnits.Counts> unitCounts() {
     return slot.currentFeatures().map(features -> features.units().counts());
-  }
-
-  /** Receives the unsafe code that the deployment finds, also before the node has started. */
-  public Hazards hazards() {
-    return plan.hazards();
   }
 
   /** Gives the outbox the transactions of a container. To be called before the start. */

@@ -52,7 +52,6 @@ final class FeatureWiring {
         parts.routing.operations,
         parts.routing.registrars,
         claims,
-        parts.plan.hazards(),
         parts.formats,
         repeatsUnits,
         container::transaction,

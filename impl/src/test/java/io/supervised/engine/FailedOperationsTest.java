@@ -14,7 +14,6 @@ import io.supervised.QuorumLostException;
 import io.supervised.Responsibility;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -249,7 +248,6 @@ class FailedOperationsTest {
         FailedOperationsTest.class.getClassLoader(),
         References.NONE,
         Subscriptions.NONE,
-        new Hazards(false),
         new CarriedFields()));
     pair.add(node);
     node.join();

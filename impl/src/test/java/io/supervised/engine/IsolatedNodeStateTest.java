@@ -13,7 +13,6 @@ import io.supervised.Durability;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Stateful;
 import io.supervised.Supervisor;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -169,7 +168,6 @@ class IsolatedNodeStateTest {
         IsolatedNodeStateTest.class.getClassLoader(),
         References.NONE,
         Subscriptions.NONE,
-        new Hazards(false),
         new CarriedFields()));
     nodes.put(number, node);
     node.join();

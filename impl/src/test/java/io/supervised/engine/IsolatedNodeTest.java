@@ -11,7 +11,6 @@ import io.supervised.ChildState;
 import io.supervised.QuorumLostException;
 import io.supervised.Responsibility;
 import io.supervised.Supervisor;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -140,7 +139,6 @@ class IsolatedNodeTest {
         IsolatedNodeTest.class.getClassLoader(),
         References.NONE,
         Subscriptions.NONE,
-        new Hazards(false),
         new CarriedFields()));
     NodeSlot slot = new NodeSlot(List.of(), Configuration.defaults());
     slot.set(node);

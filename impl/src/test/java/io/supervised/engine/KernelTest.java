@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.Keep;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.broadcast.Subscriptions;
@@ -130,7 +129,6 @@ class KernelTest {
           Failover.class.getClassLoader(),
           References.NONE,
           Subscriptions.NONE,
-          new Hazards(false),
           new CarriedFields()));
       node.join();
       return node;

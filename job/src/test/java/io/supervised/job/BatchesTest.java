@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {Jobs.class, Workflows.class, BatchesTest.Resize.class, BatchesTest.Album.class},
-    settings = "supervised.strict=true")
+    beans = {Jobs.class, Workflows.class, BatchesTest.Resize.class, BatchesTest.Album.class})
 class BatchesTest {
 
   @JobQueue(concurrency = 2, maxAttempts = 1)

@@ -48,11 +48,7 @@ import org.junit.jupiter.api.Test;
       CallbacksTest.Receipt.class,
       CallbacksTest.Forwarder.class
     },
-    settings = {
-      "supervised.strict=true",
-      "supervised.context.principal=true",
-      "supervised.context.enforce-roles=true"
-    })
+    settings = {"supervised.context.principal=true", "supervised.context.enforce-roles=true"})
 class CallbacksTest {
 
   record Ended(String what) {}

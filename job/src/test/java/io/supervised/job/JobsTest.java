@@ -63,7 +63,6 @@ import org.junit.jupiter.api.Test;
       JobsTest.Checkout.class
     },
     settings = {
-      "supervised.strict=true",
       "supervised.serialization.allow=io.supervised.job.Scripts$Same,io.supervised.job.Scripts$Wide",
       "supervised.context.principal=true",
       "supervised.context.enforce-roles=true"

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.Test;
       ReferencesTest.FollowUp.class,
       ReferencesTest.Signup.class,
       ReferencesTest.Order.class
-    },
-    settings = "supervised.strict=true")
+    })
 class ReferencesTest {
 
   @JobQueue

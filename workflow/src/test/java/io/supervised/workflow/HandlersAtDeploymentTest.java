@@ -416,19 +416,15 @@ class HandlersAtDeploymentTest {
 
   @Test
   @Tag("nodes")
-  void a_node_that_is_not_strict_lists_all_findings_and_does_not_start() {
-    System.setProperty("supervised.strict", "false");
-    try {
-      SeContainerInitializer container = SeContainerInitializer.newInstance()
-          .disableDiscovery()
-          .addExtensions(new SupervisedExtension())
-          .addBeanClasses(Refused.class, ReleasedTrip.World.class, Workflows.class);
-      assertThatThrownBy(() -> container.initialize().close())
-          .isInstanceOf(DefinitionException.class)
-          .hasMessageMatching("(?s).*(SUPV08752.*){3}SUPV08753.*");
-    } finally {
-      System.clearProperty("supervised.strict");
-    }
+  void a_node_lists_all_findings_and_does_not_start() {
+
+    SeContainerInitializer container = SeContainerInitializer.newInstance()
+        .disableDiscovery()
+        .addExtensions(new SupervisedExtension())
+        .addBeanClasses(Refused.class, ReleasedTrip.World.class, Workflows.class);
+    assertThatThrownBy(() -> container.initialize().close())
+        .isInstanceOf(DefinitionException.class)
+        .hasMessageMatching("(?s).*(SUPV08752.*){3}SUPV08753.*");
   }
 
   @Test

@@ -34,10 +34,7 @@ import org.junit.jupiter.api.Test;
 
 @SupervisedCluster(
     nodes = 1,
-    settings = {
-      "supervised.strict=true",
-      "supervised.serialization.allow=io.supervised.workflow.StepsTest$Request"
-    })
+    settings = {"supervised.serialization.allow=io.supervised.workflow.StepsTest$Request"})
 class StepsTest extends ScriptedRuns {
 
   private static final Retry THRICE = new Retry(3, DAY, DAY.multipliedBy(2));

@@ -13,7 +13,7 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
-import io.supervised.engine.ClusterSupervisor;
+import io.supervised.cdi.hazard.CodeInspection;
 import io.supervised.event.ClusterWide;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.spi.CallContextPropagator;
@@ -52,10 +52,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(
-    nodes = 1,
-    beans = TrapsTest.Forking.class,
-    settings = "supervised.context.enforce-roles=true")
+@SupervisedCluster(nodes = 1, settings = "supervised.context.enforce-roles=true")
 class TrapsTest extends ScriptedRuns {
 
   /** The mistake stops the run before its next effect, and a cancellation still compensates. */
@@ -303,8 +300,10 @@ class TrapsTest extends ScriptedRuns {
   }
 
   @Test
-  void a_task_outside_a_step_is_reported() {
-    assertThat(cluster.node(0).get(ClusterSupervisor.class).hazards().problems())
+  void a_task_outside_a_step_is_refused() {
+    assertThat(new CodeInspection()
+            .inspect(List.of(Forking.class, Stock.class), any -> false, false)
+            .refusals())
         .singleElement()
         .asString()
         .contains("SUPV08734", "supplyAsync", "lookUp");

@@ -92,8 +92,7 @@ public final class ConfigReader {
         supervisors(defaults.calls().deadline()),
         name,
         childStopTimeout,
-        new AdminReader(keys).admin(),
-        keys.flag("supervised.strict", defaults.strict()));
+        new AdminReader(keys).admin());
   }
 
   /** Adds the default store, unless the application has chosen a store or memory. */

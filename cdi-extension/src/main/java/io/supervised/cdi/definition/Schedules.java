@@ -117,7 +117,7 @@ public final class Schedules {
     errors.accept("its method " + method.getName() + "() " + why);
   }
 
-  /** Records a standard schedule that cannot be mapped. Only a strict node refuses it, because earlier releases deployed such beans. */
+  /** Records a standard schedule that cannot be mapped.  */
   void ignore(Method method, String why) {
     String message = notRun(method, why);
     if (method.isAnnotationPresent(Every.class) || method.isAnnotationPresent(Cron.class)) {

@@ -45,11 +45,9 @@ public final class CodeInspection {
   /**
    * The result of an inspection.
    *
-   * @param hazards one message for each place that can give a wrong result
-   * @param refusals one message for each place that fails the deployment of any node
+   * @param refusals one message for each place that can give a wrong result
    */
-  public record Findings(
-      List<String> hazards, List<String> refusals, CreatedExceptions exceptions) {}
+  public record Findings(List<String> refusals, CreatedExceptions exceptions) {}
 
   /** Takes the class of an enabled bean, interceptor or decorator. */
   public void see(Class<?> bean) {
@@ -104,9 +102,8 @@ public final class CodeInspection {
         .collect(Collectors.toSet());
     Set<Executable> leadingToStart = graph.leadingTo(starting, inUnits);
 
-    Set<String> hazards = new TreeSet<>();
     Set<String> refusals = new TreeSet<>();
-    new StubBypasses(graph, receivers, supervised).in(sites).forEach(hazards::add);
+    new StubBypasses(graph, receivers, supervised).in(sites).forEach(refusals::add);
     for (Class<?> bean : subjects) {
       boolean entity = EntityType.of(bean).isPresent();
       Set<Method> units = requireNonNull(unitsByBean.get(bean));
@@ -115,7 +112,7 @@ public final class CodeInspection {
             .allMatch(name -> hasFaultTolerance(bean, unit, name))) {
           graph
               .unlessAccepted(HazardLog.LOG.commitsAfterTimeout(CallGraph.describe(unit)), unit)
-              .forEach(hazards::add);
+              .forEach(refusals::add);
         }
         for (Executable code : withReceivedLambdas(unit, receivers)
             .filter(leadingToStart::contains)
@@ -133,29 +130,26 @@ public final class CodeInspection {
               .unlessAccepted(
                   HazardLog.LOG.taskOutsideStep(CallGraph.describe(start.in()), start.name()),
                   start.in())
-              .forEach(hazards::add);
+              .forEach(refusals::add);
         }
       }
       if (!units.isEmpty() && (entity || !interceptsThis)) {
-        hazards.addAll(new SelfInvocations(graph, receivers, bean, units, supervised).find());
+        refusals.addAll(new SelfInvocations(graph, receivers, bean, units, supervised).find());
       }
       if (entity || !units.isEmpty()) {
         UnnoticedCatches catches = new UnnoticedCatches(graph, classes);
-        catches.within(units).forEach(hazards::add);
+        catches.within(units).forEach(refusals::add);
         catches
             .of(bean, entity ? methodsOf(graph, bean, any -> true) : units)
-            .forEach(hazards::add);
+            .forEach(refusals::add);
       }
     }
     for (Class<?> bean : roots) {
       if (classes.contains(bean) && supervised.stream().noneMatch(bean::isAssignableFrom)) {
-        new IgnoredKeys(graph).of(bean, methodsOf(graph, bean, any -> true)).forEach(hazards::add);
+        new IgnoredKeys(graph).of(bean, methodsOf(graph, bean, any -> true)).forEach(refusals::add);
       }
     }
-    return new Findings(
-        List.copyOf(hazards),
-        List.copyOf(refusals),
-        new CreatedExceptions(graph, sites, supervised));
+    return new Findings(List.copyOf(refusals), new CreatedExceptions(graph, sites, supervised));
   }
 
   /** The reasons in the code of these handlers, and in what they call, for which their attempts cannot be ended safely. */
@@ -171,7 +165,7 @@ public final class CodeInspection {
         .toList();
   }
 
-  /** The steps in the exception handlers of the workflows among these beans, which fail the deployment of any node. */
+  /** The steps in the exception handlers of the workflows among these beans, which fail the deployment. */
   public List<String> inspectWorkflows(Collection<Class<?>> supervised) {
     // A workflow may inherit its code from another archive.
     List<Class<?>> known = supervised.stream()

@@ -456,7 +456,7 @@ final class InterceptedCall {
       if (refusal != null) {
         throw refusal;
       } else if (undone && changedOwnState) {
-        units.hazards().warn(method, RepetitionLog.LOG.changesUndone(name()));
+        units.warn(method, RepetitionLog.LOG.changesUndone(name()));
       }
     }
   }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ final class UnitRunner implements Serializable {
 
   @SuppressWarnings("serial") // the container's own beans can be passivated
   private final BeanManager container;
+
+  private final ConcurrentHashMap.KeySetView<String, Boolean> warned =
+      ConcurrentHashMap.newKeySet();
 
   private transient volatile @Nullable ClusterSupervisor supervisor;
   private transient volatile @Nullable KeyedUnits keyedUnits;
@@ -91,7 +95,7 @@ final class UnitRunner implements Serializable {
       if (future instanceof CompletableFuture<?> stage && stage.isCompletedExceptionally()) {
         throw new FailedResultException(result);
       } else if (!future.isDone()) {
-        hazards().report(method, RepetitionLog.LOG.incompleteResult(UnitLog.nameOf(method)));
+        Hazards.refuse(method, RepetitionLog.LOG.incompleteResult(UnitLog.nameOf(method)), null);
       }
     }
   }
@@ -122,8 +126,11 @@ final class UnitRunner implements Serializable {
     return found;
   }
 
-  Hazards hazards() {
-    return supervisor().hazards();
+  /** Logs a warning once, unless the method accepts it. */
+  void warn(Method method, String message) {
+    if (!Hazards.accepts(method, message) && warned.add(message)) {
+      RepetitionLog.LOG.warn(message);
+    }
   }
 
   private KeyedUnits keyedUnits() {

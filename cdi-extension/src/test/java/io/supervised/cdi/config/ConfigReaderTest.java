@@ -50,10 +50,10 @@ class ConfigReaderTest {
     values.put("supervised.transport.port-range", "3");
     values.put("supervised.segments", "64");
     values.put("supervised.registry", "distributed");
-    values.put("supervised.strict", "true");
+
     Configuration node = reader.node();
     assertThat(reader.problems()).isEmpty();
-    assertThat(node.strict()).isTrue();
+
     assertThat(node.nodeName()).contains("ann");
     assertThat(node.childStopTimeout()).isEqualTo(Duration.ofMillis(500));
     assertThat(node.cluster().name()).isEqualTo("orders");

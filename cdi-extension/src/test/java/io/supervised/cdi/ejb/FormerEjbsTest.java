@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deploys the wrong and the right beans of {@link FormerEjbs} once each, with {@code supervised.strict}. */
+/** Deploys the wrong and the right beans of {@link FormerEjbs} once each. */
 @SuppressWarnings("NullAway") // the deployments set the fields
 @Tag("proves:former-ejbs")
 class FormerEjbsTest {
@@ -56,7 +56,7 @@ class FormerEjbsTest {
 
   @BeforeAll
   static void deploy() {
-    refusal = catchThrowable(() -> strict(
+    refusal = catchThrowable(() -> deploy(
                 Wrong.class,
                 Bound.class,
                 Managed.class,
@@ -68,7 +68,7 @@ class FormerEjbsTest {
             .close())
         .getMessage();
     try (LogBook log = new LogBook()) {
-      right = strict(
+      right = deploy(
           Right.class,
           Bound.class,
           Stereotyped.class,
@@ -82,9 +82,8 @@ class FormerEjbsTest {
     }
   }
 
-  private static Application strict(Class<?>... beans) {
-    return Application.start(
-        TestPorts.draw(), Map.of("supervised.strict", "true"), List.of(new RestRuntime()), beans);
+  private static Application deploy(Class<?>... beans) {
+    return Application.start(TestPorts.draw(), Map.of(), List.of(new RestRuntime()), beans);
   }
 
   @AfterAll
@@ -181,16 +180,5 @@ class FormerEjbsTest {
   void interceptors_work_on_a_resource_without_a_scope() {
     assertThat(right.get(Intercepted.class).all()).isEqualTo("constructed own listed");
     assertThat(right.get(Intercepted.class).excluded()).isEqualTo("constructed own");
-  }
-
-  @Test
-  void a_node_that_is_not_strict_runs_the_bean_and_lists_the_problem() {
-    try (Application lenient = Application.start(TestPorts.draw(), Map.of(), Managed.class)) {
-      lenient.get(Managed.class).work();
-      assertThat(lenient.supervisor().hazards().problems())
-          .singleElement()
-          .asString()
-          .contains("unsafe-code", "SUPV02810");
-    }
   }
 }

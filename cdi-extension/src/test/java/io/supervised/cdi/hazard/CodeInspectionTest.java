@@ -2,7 +2,6 @@ package io.supervised.cdi.hazard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
@@ -38,7 +37,7 @@ class CodeInspectionTest {
         .filter(bean -> bean.isAnnotationPresent(SupervisedEntity.class))
         .toList();
     CodeInspection.Findings found = inspection.inspect(entities, any -> true, false);
-    return Stream.concat(found.refusals().stream(), found.hazards().stream())
+    return found.refusals().stream()
         .map(message -> message.replaceFirst("SUPV0*(\\d+).*?\\.(\\w+)\\(.*", "$1 $2"))
         .toList();
   }
@@ -120,19 +119,8 @@ class CodeInspectionTest {
   }
 
   @Test
-  void a_hazard_is_listed_as_a_problem() {
-    try (Application application =
-        Application.start(TestPorts.draw(), Map.of(), Polite.class, Intercepted.class)) {
-      await()
-          .untilAsserted(() -> assertThat(application.supervisor().problems().affectedByKind())
-              .containsEntry("unsafe-code", 1L));
-    }
-  }
-
-  @Test
-  void a_strict_deployment_fails_with_all_hazards() {
-    assertThatThrownBy(() -> Application.start(
-                TestPorts.draw(), Map.of("supervised.strict", "true"), Nosy.class, Bank.class)
+  void a_deployment_fails_with_all_hazards() {
+    assertThatThrownBy(() -> Application.start(TestPorts.draw(), Map.of(), Nosy.class, Bank.class)
             .close())
         .hasMessageContainingAll("SUPV00108", "Nosy.privateMethod()", "SUPV08600", "Bank.direct()");
   }

@@ -164,7 +164,6 @@ class FailedRunsTest {
   @BeforeAll
   static void start() {
     application = WithFaultTolerance.start(
-        false,
         Wallet.class.getClassLoader(),
         Stream.of(Wallet.class, Permits.class, Service.class, Vouchers.class));
   }

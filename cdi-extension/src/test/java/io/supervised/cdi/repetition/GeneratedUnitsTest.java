@@ -104,8 +104,7 @@ public class GeneratedUnitsTest {
     classes = new URLClassLoader(
         new URL[] {archive.toUri().toURL(), library.toUri().toURL()},
         GeneratedUnitsTest.class.getClassLoader());
-    application =
-        WithFaultTolerance.start(false, classes, beans.stream().map(GeneratedUnitsTest::load));
+    application = WithFaultTolerance.start(classes, beans.stream().map(GeneratedUnitsTest::load));
   }
 
   private static void compile(Path folder, Path library, Map<String, String> sources)

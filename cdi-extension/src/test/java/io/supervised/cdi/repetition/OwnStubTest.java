@@ -66,7 +66,7 @@ class OwnStubTest {
   @BeforeAll
   static void start() {
     application =
-        WithFaultTolerance.start(false, Account.class.getClassLoader(), Stream.of(Account.class));
+        WithFaultTolerance.start(Account.class.getClassLoader(), Stream.of(Account.class));
     accounts = application.supervisor().entities(Account.class);
   }
 

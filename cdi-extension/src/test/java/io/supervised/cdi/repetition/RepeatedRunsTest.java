@@ -60,7 +60,6 @@ class RepeatedRunsTest {
   @BeforeAll
   static void start() {
     application = WithFaultTolerance.start(
-        false,
         Bank.class.getClassLoader(),
         Stream.of(
             Account.class, Bank.class, BoundRepeater.class, Fee.class, Veto.class, Service.class));

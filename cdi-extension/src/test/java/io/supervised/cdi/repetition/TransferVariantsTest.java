@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** With {@code supervised.strict}, each {@link TransferVariant} is refused, or moves all of its money or none. */
+/** Each {@link TransferVariant} is refused, or moves all of its money or none. */
 @Tag("slow")
 @Tag("gate")
 @Tag("proves:units")
@@ -99,7 +99,7 @@ public class TransferVariantsTest {
   private static Application start(Stream<TransferVariant> variants) {
     Stream<Class<?>> beans = variants.flatMap(
         each -> Stream.of("Account", "Bank", "Client").map(name -> load(each, name)));
-    return WithFaultTolerance.start(true, classes, beans);
+    return WithFaultTolerance.start(classes, beans);
   }
 
   private static Class<?> load(TransferVariant variant, String name) {

@@ -25,11 +25,11 @@ final class WithFaultTolerance {
 
   private WithFaultTolerance() {}
 
-  static Application start(boolean strict, ClassLoader classes, Stream<Class<?>> beans) {
+  static Application start(ClassLoader classes, Stream<Class<?>> beans) {
     ConfigProvider.getConfig(); // SmallRye also reads that of the calling thread's class loader
     return Application.start(
         TestPorts.draw(),
-        Map.of("supervised.strict", String.valueOf(strict), "supervised.segments", "4"),
+        Map.of("supervised.segments", "4"),
         List.of(new ConfigExtension(), new FaultToleranceExtension()),
         classes,
         Stream.concat(beans, Stream.of(Metering.class)).toArray(Class<?>[]::new));

@@ -3,6 +3,7 @@ package io.supervised.cdi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.Entities;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.IdempotencyKey;
@@ -104,6 +105,12 @@ class KeysOfUnitsTest {
 
     public void run(Runnable body) {
       NamedCode.pass(body, self::repeat);
+    }
+
+    @UnitOfWork
+    @AcceptUnsafe("SUPV08253")
+    public void accept(Runnable body) {
+      body.run();
     }
 
     @UnitOfWork
@@ -211,17 +218,15 @@ class KeysOfUnitsTest {
   }
 
   @Test
-  void a_batch_skips_whole_transfers_and_is_reported() {
+  void a_batch_that_skips_whole_transfers_must_accept_that() {
     units.run(() -> transfer("first", seller));
-    units.run(() -> {
+    Runnable batch = () -> {
       Stream.of("first", "second", "second").forEach(each -> transfer(each, seller));
       Stream.of("third", "third").forEach(each -> buyer.pay(each, other, 1));
-    });
+    };
+    assertConflict("SUPV08253", () -> units.run(batch));
+    units.accept(batch);
     assertThat(balances()).containsExactly(-3, 2, 1);
-    assertThat(application.supervisor().hazards().problems())
-        .singleElement()
-        .asString()
-        .contains("SUPV08253");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
@@ -55,6 +56,7 @@ class LookupLimitsTest {
     }
 
     @UnitOfWork
+    @AcceptUnsafe("SUPV08250")
     public void repeat(Runnable body) {
       body.run();
     }
@@ -93,9 +95,6 @@ class LookupLimitsTest {
       holds.get("last").add();
     });
     assertThat(holds.ids()).hasSize(count + 1).contains("last");
-    assertThat(node.supervisor().hazards().problems())
-        .hasSize(locks ? 1 : 0)
-        .allMatch(problem -> problem.toString().contains("SUPV08250"));
   }
 
   @Test

@@ -98,13 +98,7 @@ class OptimisticReadsTest {
   static void start() {
     application = Application.start(
         TestPorts.draw(),
-        Map.of(
-            "supervised.segments",
-            "4",
-            "supervised.strict",
-            "true",
-            "supervised.call.deadline",
-            "2m"),
+        Map.of("supervised.segments", "4", "supervised.call.deadline", "2m"),
         Cell.class,
         Units.class);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.ActivationFailedException;
 import io.supervised.ChildContext;
 import io.supervised.Creates;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lookups, queries and durable events in units of work, on a lenient and a strict node of one cluster. */
+/** Lookups, queries and durable events in units of work, on two nodes. */
 @Tag("nodes")
 @Tag("gate")
 @Tag("proves:units")
@@ -51,12 +52,12 @@ class ReadsInUnitsTest {
   private static final List<String> OBSERVED = new CopyOnWriteArrayList<>();
   private static final Map<String, HostedChild> STARTED = new ConcurrentHashMap<>();
   private static final Map<String, RuntimeException> START_FAILURES = new ConcurrentHashMap<>();
-  private static Application lenient;
-  private static Application strict;
+  private static Application peer;
+  private static Application node;
 
   private final String id = UUID.randomUUID().toString();
-  private final Entities<Account> accounts = strict.supervisor().entities(Account.class);
-  private final Bank bank = strict.get(Bank.class);
+  private final Entities<Account> accounts = node.supervisor().entities(Account.class);
+  private final Bank bank = node.get(Bank.class);
 
   record Balance(int cents) {}
 
@@ -134,6 +135,16 @@ class ReadsInUnitsTest {
       body.run();
     }
 
+    public void runAccepting(Runnable body) {
+      NamedCode.pass(body, self::repeatAccepting);
+    }
+
+    @UnitOfWork
+    @AcceptUnsafe({"SUPV08250", "SUPV08251"})
+    public void repeatAccepting(Runnable body) {
+      body.run();
+    }
+
     @UnitOfWork
     public void book(String text, Runnable body) {
       booked.fire(new Booked(text));
@@ -152,19 +163,17 @@ class ReadsInUnitsTest {
   @BeforeAll
   static void start() {
     int port = TestPorts.draw();
-    lenient = start(port, false);
-    strict = start(port, true);
-    await().atMost(SOON).until(strict.supervisor()::isBalanced);
+    peer = start(port, "peer");
+    node = start(port, "node");
+    await().atMost(SOON).until(node.supervisor()::isBalanced);
   }
 
-  private static Application start(int port, boolean refuses) {
+  private static Application start(int port, String name) {
     return Application.start(
         port,
         Map.of(
             "supervised.node.name",
-            "node-" + refuses,
-            "supervised.strict",
-            String.valueOf(refuses),
+            name,
             "supervised.segments",
             "4",
             "supervised.context.principal",
@@ -179,8 +188,8 @@ class ReadsInUnitsTest {
 
   @AfterAll
   static void stop() {
-    strict.close();
-    lenient.close();
+    node.close();
+    peer.close();
   }
 
   @Test
@@ -217,7 +226,7 @@ class ReadsInUnitsTest {
 
   @Test
   void a_lookup_creates_nothing_and_needs_no_role() {
-    Entities<Vault> vaults = strict.supervisor().entities(Vault.class);
+    Entities<Vault> vaults = node.supervisor().entities(Vault.class);
     bank.run(() -> assertThat(vaults.ifExists("absent alone")).isEmpty());
     bank.run(() -> {
       assertThat(vaults.ifExists("absent coordinator")).isEmpty();
@@ -230,7 +239,7 @@ class ReadsInUnitsTest {
     assertThat(vaults.ifExists("absent coordinator")).isEmpty();
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(strict.supervisor().children())
+        .untilAsserted(() -> assertThat(node.supervisor().children())
             .noneMatch(child -> child.name().contains("absent")));
     assertThat(OBSERVED).noneMatch(event -> event.contains("absent"));
   }
@@ -243,7 +252,7 @@ class ReadsInUnitsTest {
       assertThat(accounts.ifExists(id + "x")).isEmpty();
     };
     bank.run(body);
-    bank.run(FailedChecks.before(strict, body));
+    bank.run(FailedChecks.before(node, body));
     assertThat(STARTED).doesNotContainKey(id + "x");
     assertThat(accounts.ifExists(id + "x")).isEmpty();
     accounts.get(id + "x").open(2);
@@ -267,15 +276,15 @@ class ReadsInUnitsTest {
   }
 
   @Test
-  void a_lookup_that_cannot_join_is_reported_or_refused() {
-    Entities<Account> others = lenient.supervisor().entities(Account.class);
+  void a_lookup_that_cannot_join_is_refused_unless_accepted() {
+    Entities<Account> others = peer.supervisor().entities(Account.class);
     String invalid = unstartable(new IllegalArgumentException("no account number"));
-    lenient.get(Bank.class).run(FailedChecks.before(lenient, () -> {
+    peer.get(Bank.class).runAccepting(FailedChecks.before(peer, () -> {
       assertThat(others.ifExists(invalid)).isPresent();
       others.get(id).open(1);
     }));
-    assertReported("SUPV08250");
-    assertThatThrownBy(() -> bank.run(FailedChecks.before(strict, () -> {
+
+    assertThatThrownBy(() -> bank.run(FailedChecks.before(node, () -> {
           accounts.get(id).add(1);
           assertThatThrownBy(() -> accounts.ifExists(invalid)).hasMessageStartingWith("SUPV08250");
         })))
@@ -285,10 +294,10 @@ class ReadsInUnitsTest {
 
   @Test
   void a_lookup_does_not_give_up_its_lock_because_of_an_outage() {
-    Entities<Account> others = lenient.supervisor().entities(Account.class);
+    Entities<Account> others = peer.supervisor().entities(Account.class);
     String unavailable = unstartable(new StateUnavailableException("the store is down"));
 
-    assertThatThrownBy(() -> lenient.get(Bank.class).run(FailedChecks.before(lenient, () -> {
+    assertThatThrownBy(() -> peer.get(Bank.class).runAccepting(FailedChecks.before(peer, () -> {
           others.get(id).open(1);
           others.ifExists(unavailable);
         })))
@@ -307,13 +316,8 @@ class ReadsInUnitsTest {
     return broken;
   }
 
-  private static void assertReported(String message) {
-    assertThat(lenient.supervisor().hazards().problems())
-        .anyMatch(problem -> problem.toString().contains(message));
-  }
-
   @Test
-  void a_query_after_a_change_of_its_type_is_reported_or_refused() {
+  void a_query_after_a_change_of_its_type_is_refused_unless_accepted() {
     accounts.get(id).open(0);
     BODIES.put(id, own -> own.accounts.query().sum("cents"));
     BODIES.put(id + "own", own -> {
@@ -328,7 +332,7 @@ class ReadsInUnitsTest {
       bank.run(() -> {
         query.run();
         accounts.get(id).add(1);
-        strict.supervisor().entities(Vault.class).count();
+        node.supervisor().entities(Vault.class).count();
       });
       assertThatThrownBy(() -> bank.run(() -> {
             accounts.get(id).add(100);
@@ -339,12 +343,12 @@ class ReadsInUnitsTest {
     assertThatThrownBy(() -> bank.run(() -> accounts.get(id).run(id + "own")))
         .hasMessageStartingWith("SUPV08251");
 
-    Entities<Account> others = lenient.supervisor().entities(Account.class);
-    lenient.get(Bank.class).run(() -> {
+    Entities<Account> others = peer.supervisor().entities(Account.class);
+    peer.get(Bank.class).runAccepting(() -> {
       others.get(id).add(1);
       others.count();
     });
-    assertReported("SUPV08251");
+
     assertThat(accounts.read(id, Balance.class)).contains(new Balance(5));
   }
 

@@ -90,7 +90,6 @@ public final class BacklogMeasurement {
         Map.entry(AppNode.JDBC_URL, database.url()),
         Map.entry("supervised.data-source", AppNode.DATA_SOURCE),
         Map.entry("supervised.cluster.name", "backlog"),
-        Map.entry("supervised.strict", "true"),
         Map.entry("supervised.transport.port", Integer.toString(port)),
         Map.entry("supervised.transport.secret", UUID.randomUUID().toString()));
   }

@@ -44,7 +44,6 @@ final class Shop implements AutoCloseable {
         Map.entry(AppNode.JDBC_URL, database.url()),
         Map.entry("supervised.data-source", AppNode.DATA_SOURCE),
         Map.entry("supervised.cluster.name", name),
-        Map.entry("supervised.strict", "true"),
         Map.entry("supervised.transport.port", Integer.toString(TestPorts.draw())),
         Map.entry("supervised.transport.secret", "only-for-this-test-on-loopback"));
     cluster = new AppCluster(

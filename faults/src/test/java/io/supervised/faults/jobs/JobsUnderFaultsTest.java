@@ -105,7 +105,6 @@ class JobsUnderFaultsTest {
         Map.entry(Chore.FOLDER, LOGS.toString()),
         Map.entry("supervised.data-source", AppNode.DATA_SOURCE),
         Map.entry("supervised.cluster.name", "jobs"),
-        Map.entry("supervised.strict", "true"),
         Map.entry("supervised.transport.secret", "only-for-this-test-in-its-namespaces"));
   }
 

@@ -93,8 +93,6 @@ class CheckoutsTest {
         AppNode.DATA_SOURCE,
         "supervised.cluster.name",
         "checkouts",
-        "supervised.strict",
-        "true",
         "supervised.transport.port",
         Integer.toString(TestPorts.draw()),
         "supervised.transport.secret",

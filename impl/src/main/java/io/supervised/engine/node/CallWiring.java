@@ -114,8 +114,7 @@ public final class CallWiring {
             children.host,
             hosting.segments,
             hosting.lookup,
-            children.stateCodec,
-            node.plan.hazards())
+            children.stateCodec)
         .install(own, clusterWide, added, children.threads.internalCallbacks());
 
     // passivation and deliveries

@@ -47,7 +47,6 @@ final class MembershipWiring {
     node.lifecycle.reportsOne(grid::problem);
     StaleCopyReporter staleCopy = new StaleCopyReporter();
     node.lifecycle.reportsOne(staleCopy::problem);
-    node.lifecycle.reports(node.plan.hazards()::problems);
 
     // what drives the node from its join on
     Cluster cluster = node.connections.cluster();

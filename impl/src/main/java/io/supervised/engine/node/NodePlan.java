@@ -2,7 +2,6 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.reflect.ModuleClasses;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.ChildReferences;
@@ -42,7 +41,7 @@ public record NodePlan(
     ClassLoader loader,
     References references,
     Subscriptions subscriptions,
-    Hazards hazards,
+
     CarriedFields carried) {
 
   public NodePlan {

@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.base.problem.Hazards;
+import io.supervised.SerializationException;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
@@ -30,19 +30,16 @@ record RolloutWiring(
     ChildHost host,
     SegmentHost segments,
     RegistryLookup lookup,
-    Codec stateCodec,
-    Hazards hazards) {
+    Codec stateCodec) {
 
   void install(
       ChildOperations own, List<DeclaredChild> declared, AddedChildren added, Executor internal) {
     ClusterRollout rollout =
-        new ClusterRollout(loop::state, configuration.placement(), own, internal, hazards);
+        new ClusterRollout(loop::state, configuration.placement(), own, internal);
     host.setRollout(rollout);
-    stateCodec
-        .carried()
-        .enable(
-            rollout::hasSeveralReleases,
-            type -> rollout.reportLoss(EvolutionLog.LOG.notCarried(type), type));
+    stateCodec.carried().enable(rollout::hasSeveralReleases, type -> {
+      throw new SerializationException(EvolutionLog.LOG.notCarried(type), type, "value");
+    });
 
     RolloutEnd end = new RolloutEnd(loop::state, configuration.placement(), own, host, internal);
     lifecycle.everyBlocking(

@@ -2,7 +2,6 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -40,7 +39,6 @@ class NodePlanTest {
         ofThreads,
         References.NONE,
         Subscriptions.NONE,
-        new Hazards(false),
         new CarriedFields());
   }
 }

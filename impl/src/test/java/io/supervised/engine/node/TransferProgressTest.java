@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildSpec;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -44,7 +43,6 @@ class TransferProgressTest {
           getClass().getClassLoader(),
           References.NONE,
           Subscriptions.NONE,
-          new Hazards(false),
           new CarriedFields()));
       try {
         Cluster cluster = joiner.parts.connections.cluster();

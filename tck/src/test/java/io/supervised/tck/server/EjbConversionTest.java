@@ -67,8 +67,6 @@ class EjbConversionTest {
         Map.of(
             "supervised.cluster.name",
             "conversion",
-            "supervised.strict",
-            "true",
             "supervised.context.enforce-roles",
             "true",
             "supervised.transport.port",

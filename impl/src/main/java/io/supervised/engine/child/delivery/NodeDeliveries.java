@@ -3,6 +3,7 @@ package io.supervised.engine.child.delivery;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.OutcomeUnknownException;
+import io.supervised.SerializationException;
 import io.supervised.engine.base.problem.LossReport;
 import io.supervised.engine.child.FailureLog;
 import io.supervised.engine.child.HostedChild;
@@ -201,14 +202,15 @@ public final class NodeDeliveries {
     return lossGuard(bean.name(), bean.type());
   }
 
-  /** Reports the fields that a delivery would lose; throws as {@link Rollout#reportLoss}. */
+  /** Throws a {@link SerializationException} for the fields that a delivery would lose. */
   public Consumer<List<String>> lossGuard(String bean, Class<?> type) {
     return paths -> {
       List<String> fields = paths.stream()
           .map(path -> path.replaceAll("\\[\\d+]", "[]"))
           .distinct()
           .toList();
-      rollout.reportLoss(EvolutionLog.LOG.lostFields(bean, fields), type.getName());
+      throw new SerializationException(
+          EvolutionLog.LOG.lostFields(bean, fields), type.getName(), "value");
     };
   }
 

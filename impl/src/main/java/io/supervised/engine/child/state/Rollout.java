@@ -54,9 +54,6 @@ public interface Rollout {
    */
   default void passOn(String child, String bean, @Nullable UUID caller, Gap gap, String what) {}
 
-  /** Reports that a value of a type loses a field. A strict node throws a {@link SerializationException} instead. */
-  default void reportLoss(String message, String type) {}
-
   /**
    * Reads what a child has received, and calls {@link #passOn} if the reader fails or would drop fields.
    *

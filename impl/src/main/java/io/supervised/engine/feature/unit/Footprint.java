@@ -114,13 +114,14 @@ final class Footprint {
     }
   }
 
-  /** Reports the queries that have missed a change of the unit which this method has begun. */
-  void checkQueries(Method method, Hazards hazards) {
+  /** Throws if a query has missed a change of the unit which this method has begun. */
+  void checkQueries(Method method) {
     for (String prefix : subjects(Kind.QUERIED_AFTER_CHANGE)) {
-      hazards.report(
+      Hazards.refuse(
           method,
           UnitLog.LOG.queryAfterChange(
-              method.getDeclaringClass().getName(), method.getName(), prefix));
+              method.getDeclaringClass().getName(), method.getName(), prefix),
+          null);
     }
   }
 }

@@ -3,7 +3,6 @@ package io.supervised.engine.feature.unit;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.child.commit.CallerTransaction;
@@ -68,7 +67,7 @@ public final class NodeUnits {
   private final Transport transport;
   private final EntityRecords records;
   private final ClaimCluster claims;
-  private final Hazards hazards;
+
   private final FormatGate formats;
   private final BooleanSupplier repeatsUnits;
   private final Supplier<Optional<CallerTransaction>> transaction;
@@ -83,7 +82,6 @@ public final class NodeUnits {
       Transport transport,
       EntityRecords records,
       ClaimCluster claims,
-      Hazards hazards,
       FormatGate formats,
       BooleanSupplier repeatsUnits,
       Supplier<Optional<CallerTransaction>> transaction,
@@ -92,7 +90,7 @@ public final class NodeUnits {
     this.transport = transport;
     this.records = records;
     this.claims = claims;
-    this.hazards = hazards;
+
     this.formats = formats;
     this.repeatsUnits = repeatsUnits;
     this.transaction = transaction;
@@ -110,10 +108,6 @@ public final class NodeUnits {
 
   EntityRecords records() {
     return records;
-  }
-
-  Hazards hazards() {
-    return hazards;
   }
 
   FormatGate formats() {

@@ -3,6 +3,7 @@ package io.supervised.engine.feature.unit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.IdempotencyConflictException;
+import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.feature.unit.Footprint.Kind;
@@ -40,14 +41,10 @@ record PassedKeys(UnitScope unit, NodeUnits node) {
             || (running != null
                 && !running.requireKeeper().hasState(running.requireKeeper().checkpoint())))) {
       Method method = unit.method();
-      try {
-        node.hazards()
-            .report(
-                method,
-                UnitLog.LOG.replayBesideChanges(
-                    method.getDeclaringClass().getName(), method.getName()));
-      } catch (IllegalStateException strict) {
-        throw new IdempotencyConflictException(String.valueOf(strict.getMessage()));
+      String message =
+          UnitLog.LOG.replayBesideChanges(method.getDeclaringClass().getName(), method.getName());
+      if (!Hazards.accepts(method, message)) {
+        throw new IdempotencyConflictException(message);
       }
     }
   }

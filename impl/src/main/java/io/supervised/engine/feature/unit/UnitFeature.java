@@ -1,7 +1,6 @@
 package io.supervised.engine.feature.unit;
 
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallSender;
 import io.supervised.engine.child.activation.ChildHost;
@@ -31,7 +30,6 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
       OperationContext operations,
       RegistrarClient registrars,
       ClaimCluster claims,
-      Hazards hazards,
       FormatGate formats,
       BooleanSupplier repeatsUnits,
       Supplier<Optional<CallerTransaction>> transaction,
@@ -42,7 +40,6 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
         new UnitTransport(sender),
         new ClusterRecords(operations, registrars, router),
         claims,
-        hazards,
         formats,
         repeatsUnits,
         transaction,

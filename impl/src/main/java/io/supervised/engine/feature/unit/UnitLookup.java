@@ -7,6 +7,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.UnitOfWork;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallModes;
@@ -71,14 +72,10 @@ public record UnitLookup(
       }
     }
     Method method = unit.method();
-    try {
-      node.hazards()
-          .report(
-              method,
-              UnitLog.LOG.unlockedLookup(
-                  method.getDeclaringClass().getName(), method.getName(), type.name(), objection));
-    } catch (IllegalStateException strict) {
-      throw unit.failed(strict);
+    String message = UnitLog.LOG.unlockedLookup(
+        method.getDeclaringClass().getName(), method.getName(), type.name(), objection);
+    if (!Hazards.accepts(method, message)) {
+      throw unit.failed(new IllegalStateException(message));
     }
     return committed.get();
   }

@@ -582,7 +582,7 @@ public final class UnitScope {
    */
   void seal(NodeUnits node) {
     try {
-      footprint.checkQueries(method(), node.hazards());
+      footprint.checkQueries(method());
       new PassedKeys(this, node).check();
       claim(node);
     } catch (RuntimeException refused) {

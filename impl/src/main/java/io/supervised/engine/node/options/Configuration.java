@@ -22,7 +22,6 @@ import java.util.function.Consumer;
  * @param nodeName the node's name, unique in the cluster; by default derived from its listen address
  * @param childStopTimeout how long a child may take to stop
  * @param admin the settings of the admin endpoint
- * @param strict whether the node refuses unsafe application code instead of reporting it
  */
 public record Configuration(
     ClusterOptions cluster,
@@ -34,8 +33,7 @@ public record Configuration(
     Map<String, Optional<Duration>> supervisors,
     Optional<String> nodeName,
     Duration childStopTimeout,
-    AdminOptions admin,
-    boolean strict) {
+    AdminOptions admin) {
 
   public Configuration {
     supervisors = Map.copyOf(supervisors);
@@ -62,8 +60,7 @@ public record Configuration(
         Map.of(),
         Optional.empty(),
         Duration.ofSeconds(10),
-        AdminOptions.defaults(),
-        false);
+        AdminOptions.defaults());
   }
 
   public boolean hasDefaultClusterName() {
@@ -128,8 +125,7 @@ public record Configuration(
         copy.supervisors,
         copy.nodeName,
         childStopTimeout,
-        copy.admin,
-        strict);
+        copy.admin);
   }
 
   /** The components that a copy may replace. */

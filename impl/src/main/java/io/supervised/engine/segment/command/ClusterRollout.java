@@ -2,8 +2,6 @@ package io.supervised.engine.segment.command;
 
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.SerializationException;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.Rollout;
@@ -44,7 +42,7 @@ public final class ClusterRollout implements Rollout {
   private final PlacementOptions placement;
   private final ReleaseMoves moves;
   private final Executor executor;
-  private final Hazards hazards;
+
   private final Set<String> moving = ConcurrentHashMap.newKeySet();
   private volatile Membership membership = new Membership(List.of());
 
@@ -71,13 +69,11 @@ public final class ClusterRollout implements Rollout {
       Supplier<State> state,
       PlacementOptions placement,
       ChildOperations operations,
-      Executor executor,
-      Hazards hazards) {
+      Executor executor) {
     this.state = state;
     this.placement = placement;
     this.moves = new ReleaseMoves(operations);
     this.executor = executor;
-    this.hazards = hazards;
   }
 
   /** Adds the labels of a node with these beans. */
@@ -143,11 +139,6 @@ public final class ClusterRollout implements Rollout {
     } else {
       new Choice(child, bean).passCall(new NodeId(caller), gap, what);
     }
-  }
-
-  @Override
-  public void reportLoss(String message, String type) {
-    hazards.reportMismatch(message, text -> new SerializationException(text, type, "value"));
   }
 
   /** One decision about a child, based on one state of the cluster. */
@@ -251,9 +242,7 @@ public final class ClusterRollout implements Rollout {
       } else if (gap == Gap.UNKNOWN_FIELDS && known.warned.add(bean)) {
         OperationLog.LOG.removedField(bean, release, own, what);
       } else if (gap == Gap.WEAKER_METHOD || gap == Gap.MISSING_RESULT_FIELDS) {
-        hazards.reportMismatch(
-            OperationLog.LOG.weakerMethod(bean, what),
-            text -> new OtherReleaseException(text, false));
+        throw new OtherReleaseException(OperationLog.LOG.weakerMethod(bean, what), false);
       }
     }
 

@@ -28,7 +28,7 @@ class OptimisticReadsTest {
 
   private final VirtualTime time = new VirtualTime(1);
   private final NodeUnits node =
-      new NodeUnits(null, null, new Prices(), null, null, null, null, null, false);
+      new NodeUnits(null, null, new Prices(), null, null, null, null, false);
   private final List<String> events = new ArrayList<>();
   private boolean changing = true;
   private boolean heldElsewhere;

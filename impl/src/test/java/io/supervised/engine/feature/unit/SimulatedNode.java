@@ -2,7 +2,6 @@ package io.supervised.engine.feature.unit;
 
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ChildHost;
@@ -63,15 +62,7 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
         MAILBOX, threads, () -> true, listener, world.time.withZone(ZoneOffset.UTC), Journal.CODEC);
     this.claims = new SimulatedClaims(world, this);
     this.units = new NodeUnits(
-        threads,
-        this,
-        this,
-        claims,
-        new Hazards(true),
-        world::level,
-        () -> false,
-        Optional::empty,
-        false);
+        threads, this, this, claims, world::level, () -> false, Optional::empty, false);
     new UnitRoles(units).attachTo(host);
   }
 

@@ -4,7 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -134,7 +133,6 @@ class EvenSplitTest {
         EvenSplitTest.class.getClassLoader(),
         References.NONE,
         Subscriptions.NONE,
-        new Hazards(false),
         new CarriedFields()));
     nodes.add(node);
     node.join();

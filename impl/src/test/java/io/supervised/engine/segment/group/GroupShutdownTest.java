@@ -137,8 +137,7 @@ class GroupShutdownTest {
         usual.supervisors(),
         usual.nodeName(),
         Duration.ofMillis(300),
-        usual.admin(),
-        usual.strict());
+        usual.admin());
   }
 
   private ClusterSupervisor ownerOf(String child) {
