@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 
 /**
  * The CDI bean by which {@code supervised-lock} shows its locks to operators, and releases them by force. The admin
- * endpoint shows its results without the token, so they must contain no secret. Its methods may block. Thread-safe.
+ * endpoint shows its results even if it has no token, so they must contain no secret. Its methods may block. Thread-safe.
  *
  * <p>Only Supervised implements this interface, and a release can add methods to it.
  */

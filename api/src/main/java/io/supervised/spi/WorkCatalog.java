@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A CDI bean that lists a library's work for operators, such as the jobs of its queues. The admin endpoint calls it as an
- * anonymous user, and shows the results without the token, so they must contain no secret. Thread-safe.
+ * anonymous user, and shows the results even if it has no token, so they must contain no secret. Thread-safe.
  */
 public interface WorkCatalog {
 

@@ -88,7 +88,7 @@ class StoreReportsTest {
     ClusterSupervisor node = startAndLoseRows();
 
     try (Chromium page = new Chromium(folder)) {
-      page.open(node.adminUrl().orElseThrow());
+      page.open(node.adminUrl().orElseThrow(), BackupCluster.TOKEN);
 
       page.awaitText("#problems", "store-lost-rows");
       page.awaitText("#totals", "unknown");

@@ -249,8 +249,8 @@ class OperatorTest {
     assertRefused(404, send("POST", "child/act?name=supervised-job/mail/no&action=cancel", TOKEN));
     assertThat(send("POST", "work/queues/mail/pause", "").statusCode()).isEqualTo(403);
 
-    assertThat(send("GET", "work", "").body()).contains("[\"queues\",\"workflows\"]");
-    assertThat(send("GET", "work/queues", "").body())
+    assertThat(send("GET", "work", TOKEN).body()).contains("[\"queues\",\"workflows\"]");
+    assertThat(send("GET", "work/queues", TOKEN).body())
         .contains("\"succeeded\":1")
         .doesNotContain("male", "paused", "\"cancelled\":1");
   }
@@ -369,7 +369,7 @@ class OperatorTest {
     startRuns();
 
     try (Chromium page = new Chromium(profile)) {
-      page.open(url() + "#checkout%2Fbuggy");
+      page.open(url() + "#checkout%2Fbuggy", TOKEN);
       page.awaitText("#child-view", "STUCK");
       page.click("#child form button");
       page.awaitText("nav", "Queues");
@@ -379,7 +379,6 @@ class OperatorTest {
                   "performance.getEntriesByType('resource').some(each => each.name.includes('api/work/'))"))
           .as("counts that are not shown")
           .isEqualTo("false");
-      page.evaluate("sessionStorage.setItem('token', '" + TOKEN + "')");
 
       pageThroughJobs(page);
       changeJobs(page);

@@ -249,7 +249,7 @@ class OperatorTest extends ScriptedRuns {
     assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
     playUntilStuck();
     try (Chromium page = new Chromium(profile)) {
-      page.open(cluster.node(0).get(ClusterSupervisor.class).adminUrl().orElseThrow());
+      page.open(cluster.node(0).get(ClusterSupervisor.class).adminUrl().orElseThrow(), TOKEN);
       page.awaitText("#problems tr:nth-child(2)", "workflow-stuck");
       page.awaitText("#stuck", id);
       page.screenshot(Path.of("target/screenshots/stuck-runs.png"));
@@ -260,8 +260,7 @@ class OperatorTest extends ScriptedRuns {
           .doesNotContain("Discard");
       page.awaitText("#child-view", "STUCK", "a bug", "charge", "Resume");
       page.screenshot(Path.of("target/screenshots/stuck-run.png"));
-      page.evaluate(
-          "sessionStorage.setItem('token', '" + TOKEN + "'); window.confirm = () => true; ''");
+      page.evaluate("window.confirm = () => true; ''");
       page.click("#view-actions [value=cancel]");
       page.awaitText("#child-view", "CANCELLED", "refund");
       page.awaitText("#child-facts .badge.good", "active");

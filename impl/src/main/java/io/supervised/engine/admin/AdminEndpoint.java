@@ -25,7 +25,7 @@ public record AdminEndpoint(AdminServer server) implements AutoCloseable {
       AdminLog.LOG.open(
           endpoint.url(),
           options.token().isPresent()
-              ? "write requests require the token"
+              ? "all requests but the probes require the token"
               : "it is read-only because supervised.admin.token is not set");
       return Optional.of(endpoint);
     } catch (IOException taken) {

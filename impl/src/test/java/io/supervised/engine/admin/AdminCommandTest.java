@@ -16,7 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -61,9 +61,12 @@ class AdminCommandTest {
 
   private int run(boolean terminal, ByteArrayOutputStream text, String... words) {
     PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
-    String[] all = Arrays.copyOf(words, words.length + 1);
-    all[words.length] = "--url=http://127.0.0.1:" + port;
-    return CommandRunner.run(terminal, out, out, all);
+    List<String> all = new ArrayList<>(List.of(words));
+    all.add("--url=http://127.0.0.1:" + port);
+    if (all.stream().noneMatch(word -> word.startsWith("--token"))) {
+      all.add("--token=" + TOKEN);
+    }
+    return CommandRunner.run(terminal, out, out, all.toArray(String[]::new));
   }
 
   private static List<String> matches(ByteArrayOutputStream text, String expression) {
@@ -93,11 +96,12 @@ class AdminCommandTest {
     assertThat(output).contains("SUPV01121");
     assertThat(run("explain", "no lamp")).isEqualTo(ExitCodes.FAILED);
     assertThat(run("problems")).isEqualTo(ExitCodes.OK);
-    assertThat(run("health", "ready")).isEqualTo(ExitCodes.OK);
-    assertThat(run("restart", "a lamp")).isEqualTo(ExitCodes.FAILED);
+    assertThat(run("health", "ready", "--token=")).isEqualTo(ExitCodes.OK);
+    assertThat(run("status", "--token=")).isEqualTo(ExitCodes.FAILED);
+    assertThat(run("restart", "a lamp", "--token=")).isEqualTo(ExitCodes.FAILED);
     assertThat(output).contains("supervised.admin.token");
-    assertThat(run("restart", "a lamp", "--token=" + TOKEN)).isEqualTo(ExitCodes.OK);
-    assertThat(run("restart", "no lamp", "--token=" + TOKEN)).isEqualTo(ExitCodes.FAILED);
+    assertThat(run("restart", "a lamp")).isEqualTo(ExitCodes.OK);
+    assertThat(run("restart", "no lamp")).isEqualTo(ExitCodes.FAILED);
     assertThat(run("events")).isEqualTo(ExitCodes.OK);
     assertThat(output).contains("node up");
   }

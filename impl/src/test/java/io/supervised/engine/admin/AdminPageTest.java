@@ -65,6 +65,8 @@ class AdminPageTest {
     node.child(Billing.class, "billing").proxy().failWith(MARKUP);
 
     page.open(node.adminUrl().orElseThrow());
+    page.awaitText("#token[open]", "token");
+    enterToken();
     page.awaitText("#nodes", "north", "south", "127.0.0.1:", "MiB");
     page.awaitText("#methods", "order.pay");
     page.type("#search input", "<IMG");
@@ -73,7 +75,6 @@ class AdminPageTest {
     page.awaitText("#child-name", "a" + MARKUP);
 
     page.click("#state-show");
-    enterToken();
     exportState();
     replaceState(order);
     page.click("#child form button");
@@ -105,7 +106,7 @@ class AdminPageTest {
     ClusterSupervisor north = cluster.start("north", source, LEASE);
     ClusterSupervisor south = cluster.start("south", source, LEASE);
     await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(north, south)));
-    page.open(north.adminUrl().orElseThrow());
+    page.open(north.adminUrl().orElseThrow(), ShopCluster.TOKEN);
     page.resize(1440, 2000);
     ShopCluster.order(south, "order-south");
     Order order = ShopCluster.order(north, "order-north");
@@ -195,7 +196,7 @@ class AdminPageTest {
     await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(north, south)));
     ShopCluster.order(north, "order-north");
     ShopCluster.order(south, "order-south");
-    page.open(south.adminUrl().orElseThrow());
+    page.open(south.adminUrl().orElseThrow(), ShopCluster.TOKEN);
     page.resize(1440, 2000);
     page.show("children");
     page.awaitText("#children", "order-north", "order-south");

@@ -217,8 +217,13 @@ class AdminTest {
   }
 
   @Test
-  void changes_require_the_token() throws Exception {
+  void reports_and_changes_require_the_token() throws Exception {
     ClusterSupervisor node = start("a", Optional.of(TOKEN));
+    assertThat(send(node, "GET", "api/status", "").statusCode()).isEqualTo(403);
+    assertThat(send(node, "GET", "api/status", TOKEN).statusCode()).isEqualTo(200);
+    assertThat(send(node, "GET", "", "").statusCode())
+        .as("the page, which asks for it")
+        .isEqualTo(200);
     Token before = node.find("lamp").orElseThrow().token();
     String restart = "api/children/lamp/restart";
     assertThat(send(node, "POST", restart, "").statusCode()).isEqualTo(403);
@@ -245,8 +250,9 @@ class AdminTest {
   @Test
   void invalid_requests_get_an_error_response() throws Exception {
     ClusterSupervisor node = start("a", Optional.of(TOKEN));
-    assertThat(send(node, "GET", "api/children?limit=many", "").body()).contains("limit = 'many'");
-    assertThat(send(node, "GET", "api/nothing", "").statusCode()).isEqualTo(404);
+    assertThat(send(node, "GET", "api/children?limit=many", TOKEN).body())
+        .contains("limit = 'many'");
+    assertThat(send(node, "GET", "api/nothing", TOKEN).statusCode()).isEqualTo(404);
     HttpResponse<String> nowhere = send(node, "POST", "api/children/lamp/move?node=moon", TOKEN);
     assertThat(nowhere.statusCode()).isEqualTo(400);
     assertThat(nowhere.body()).contains("SUPV00056", "moon");

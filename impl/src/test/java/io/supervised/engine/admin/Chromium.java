@@ -95,6 +95,15 @@ public final class Chromium implements AutoCloseable, WebSocket.Listener {
     call("Page.navigate", Map.of("url", url));
   }
 
+  /** Opens the page, and enters the token for which it asks. */
+  public void open(String url, String token) {
+    open(url);
+    awaitText("#token[open]", "token");
+    type("#token input", token);
+    click("#token .primary");
+    awaitText("#unlock", "Forget token");
+  }
+
   String downloads() {
     return profile.resolve("downloads").toString();
   }

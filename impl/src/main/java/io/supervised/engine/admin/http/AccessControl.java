@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Authorizes requests. Local clients may read; write requests and remote clients need the token.
+ * Authorizes requests. If there is a token, each needs it. Otherwise local clients may read.
  *
  * @param options with the token, if there is one
  */
@@ -21,7 +21,7 @@ record AccessControl(AdminOptions options) {
 
   /** Returns the reason for refusing a request; empty if it is allowed. */
   Optional<String> denialReason(boolean reads, InetAddress from, Headers headers) {
-    if (hasToken(headers) || (reads && isLocal(from, headers))) {
+    if (hasToken(headers) || (reads && options.token().isEmpty() && isLocal(from, headers))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -4,7 +4,7 @@ package io.supervised.engine.admin.http;
 public enum Permission {
   /** Any client. These requests never wait for others. */
   PUBLIC,
-  /** Clients on the node's machine, and clients with the token. */
+  /** Clients with the token; if there is none, clients on the node's machine. */
   READ,
   /** Clients with the token. Each request is logged. */
   TOKEN

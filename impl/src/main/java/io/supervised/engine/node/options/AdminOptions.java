@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param port the port of the endpoint, or the first of {@link #PORTS} ports from which it takes a free one; 0 for no endpoint
  * @param address the address at which it listens
- * @param token required for write requests, and for read requests from another machine
+ * @param token required for all requests but the probes; without one, local clients may only read
  * @param readyWithQuorum whether a node counts as ready only while it has quorum
  * @param configured all configured settings, for display
  * @param tls the endpoint's certificate; empty for plain HTTP

@@ -17,9 +17,8 @@ class AccessControlTest {
 
   @ParameterizedTest
   @CsvSource({
-    "read,   127.0.0.1, localhost:17700, '',            true",
-    "read,   127.0.0.1, 127.0.0.1:17700, '',            true",
-    "read,   127.0.0.1, evil.example,    '',            false",
+    "read,   127.0.0.1, localhost:17700, '',            false",
+    "read,   127.0.0.1, localhost:17700, Bearer secret, true",
     "read,   127.0.0.1, evil.example,    Bearer secret, true",
     "read,   10.0.0.7,  127.0.0.1:17700, '',            false",
     "read,   10.0.0.7,  10.0.0.1:17700,  Bearer secret, true",
@@ -28,7 +27,7 @@ class AccessControlTest {
     "change, 127.0.0.1, localhost:17700, secret,        false",
     "change, 127.0.0.1, localhost:17700, Bearer secret, true"
   })
-  void remote_and_write_requests_require_the_token(
+  void every_request_requires_a_configured_token(
       String what, String from, String host, String authorization, boolean permitted)
       throws UnknownHostException {
     Headers headers = new Headers();
@@ -38,6 +37,25 @@ class AccessControlTest {
     }
     assertThat(access
             .denialReason(what.equals("read"), InetAddress.getByName(from), headers)
+            .isEmpty())
+        .isEqualTo(permitted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "read,   127.0.0.1, localhost:17700, true",
+    "read,   127.0.0.1, 127.0.0.1:17700, true",
+    "read,   127.0.0.1, evil.example,    false",
+    "read,   10.0.0.7,  127.0.0.1:17700, false",
+    "change, 127.0.0.1, localhost:17700, false"
+  })
+  void without_a_token_only_local_clients_may_read(
+      String what, String from, String host, boolean permitted) throws UnknownHostException {
+    AccessControl open =
+        new AccessControl(new AdminOptions(17700, "127.0.0.1", Optional.empty(), false));
+    Headers headers = new Headers();
+    headers.set("Host", host);
+    assertThat(open.denialReason(what.equals("read"), InetAddress.getByName(from), headers)
             .isEmpty())
         .isEqualTo(permitted);
   }

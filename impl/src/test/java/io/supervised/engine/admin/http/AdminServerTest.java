@@ -84,10 +84,10 @@ class AdminServerTest {
   @Test
   void stalled_clients_and_slow_routes_do_not_block_a_probe() throws IOException {
     for (int i = 0; i < AdminDispatcher.MAX_REQUESTS; i++) {
-      request("GET /slow", "");
+      request("GET /slow", TOKEN);
     }
     await().atMost(SOON).until(() -> slow.getQueueLength() == AdminDispatcher.MAX_REQUESTS);
-    assertThat(answer(request("GET /slow", ""))).contains("SUPV01103");
+    assertThat(answer(request("GET /slow", TOKEN))).contains("SUPV01103");
     for (int i = 0; i < StallGuard.MAX_WAITING + 10; i++) {
       send("GET /live HTTP/1.1\r\n");
     }
@@ -100,7 +100,7 @@ class AdminServerTest {
 
   @Test
   void a_stalled_client_is_disconnected_but_a_slow_route_finishes() throws IOException {
-    Socket patient = request("GET /slow", "");
+    Socket patient = request("GET /slow", TOKEN);
     await().atMost(SOON).until(slow::hasQueuedThreads);
     for (Socket stalled :
         List.of(send("GET /li"), send("POST /drain HTTP/1.1\r\nContent-Length: 9\r\n\r\n"))) {
@@ -124,7 +124,7 @@ class AdminServerTest {
 
   @Test
   void a_plus_sign_is_a_space_in_the_query_only() throws IOException {
-    assertThat(answer(request("GET /echo/a+b%2Fc?query=New+York%2B", "")))
+    assertThat(answer(request("GET /echo/a+b%2Fc?query=New+York%2B", TOKEN)))
         .contains("\"path\":\"a+b/c\"", "\"query\":\"New York+\"");
   }
 

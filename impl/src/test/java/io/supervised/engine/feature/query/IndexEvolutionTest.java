@@ -313,11 +313,9 @@ class IndexEvolutionTest {
       node.entities(WithIndexes.class).get("short").resize(1);
       node.entities(WithIndexes.class).get("long").resize(77);
 
-      page.open(node.adminUrl().orElseThrow() + "?view=children");
+      page.open(node.adminUrl().orElseThrow() + "?view=children", BackupCluster.TOKEN);
       page.awaitText("#entity-section", "item");
-      page.click("#unlock");
-      page.type("#token input", BackupCluster.TOKEN);
-      page.click("#token .primary");
+
       page.evaluate(
           "(type => (type.value = 'item', type.dispatchEvent(new Event('input'))))(document.getElementById('entity-type'))");
       page.awaitText("#entities", "short", "long");
