@@ -1,8 +1,8 @@
 package io.supervised;
 
 /**
- * The call did not run, because {@code @RolesAllowed} or {@code @DenyAll} excludes the caller. The child keeps running. Thrown only if
- * {@code supervised.context.enforce-roles} is {@code true}.
+ * The call, lookup, read, query or deletion did not run, because {@code @RolesAllowed} or {@code @DenyAll} excludes the caller. The child
+ * keeps running.
  *
  * <p>It can concern a {@linkplain NotExecutedException nested call}. What the calling method has changed before may then remain.
  */

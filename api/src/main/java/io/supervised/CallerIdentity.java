@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The user on whose behalf the current thread runs. Any bean can inject it. Thread-safe: each method answers for the calling thread.
  *
  * <p>During a call of a child, this is the user who made the call, on whichever node, also through other children. Elsewhere it is the user
- * that a call would carry. Timers, work loops and continuations of a stage have no caller, unless they use {@link #runAs(String, Set, Task)}. The user is always anonymous unless {@code
- * supervised.context.principal} or {@code supervised.context.enforce-roles} is {@code true}.
+ * that a call would carry. Timers, work loops and continuations of a stage have no caller, unless they use {@link #runAs(String, Set, Task)}.
+ *
+ * <p>Calls carry the user as soon as a bean injects this interface or has role annotations. If none does, and the code of a child only looks it up,
+ * {@link #name} and {@link #isInRole} throw {@link IllegalStateException} there.
  *
  * <p>Only Supervised implements this interface, and a release can add methods to it.
  */
@@ -24,7 +26,7 @@ public interface CallerIdentity {
   Optional<String> name();
 
   /**
-   * Tests a role. Calls carry only the roles named by {@code @RolesAllowed} or {@code @DeclareRoles} on a supervised bean, or by {@code
+   * Tests a role. Calls carry only the roles named by {@code @RolesAllowed} or {@code @DeclareRoles} on a supervised bean or handler of any node, or by {@code
    * supervised.context.roles}.
    *
    * @param role a role name, or {@code **} for any authenticated user
@@ -47,7 +49,6 @@ public interface CallerIdentity {
    * @param <X> the checked exception of the block
    * @throws X if the block throws it
    * @throws IllegalArgumentException if the name is blank
-   * @throws IllegalStateException if calls carry no user, since neither key is set
    */
   default <X extends Exception> void runAs(String name, Set<String> roles, Task<X> task) throws X {
     callAs(name, roles, withResult(task));

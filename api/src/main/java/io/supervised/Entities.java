@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The calls, lookups, reads and deletions of one entity are linearizable; {@code ids} and {@code count} are not, but omit every entity
  * whose deletion was acknowledged before they began. If the class has a {@link Creates} method, only calls to such methods create an entity.
  *
+ * <p>{@code @RolesAllowed} or {@code @DenyAll} on the entity's class also restricts {@code read}, {@code ids}, {@code count}, {@code delete} and
+ * each page of a query, which throw {@link CallDeniedException}. {@code ifExists} also admits a user who may call any method of the entity. An
+ * entity needs no role to read or delete itself.
+ *
  * <p>Only Supervised implements this interface, and a release can add methods to it.
  *
  * @param <T> the entity class or one of its interfaces

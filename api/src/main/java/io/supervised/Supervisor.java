@@ -498,7 +498,7 @@ public interface Supervisor {
 
   /**
    * Checks the user of this thread as a call would, for a library that answers without one. It uses the annotations on
-   * this node, and has no effect unless {@code supervised.context.enforce-roles} is {@code true}.
+   * this node.
    *
    * @param bean a supervised class
    * @param method one of its methods

@@ -5,12 +5,12 @@ import java.util.Map;
 
 /**
  * An entity that describes itself to operators, and offers them actions. The admin page and the commands
- * {@code inspect} and {@code act} call these methods as an anonymous user. They activate an entity, but create none.
+ * {@code inspect} and {@code act} call these methods as an anonymous user, but pass their role annotations. They activate an entity, but create none.
  */
 public interface Operable {
 
   /**
-   * What an operator sees, even without the admin token. It must contain no secret.
+   * What an operator sees, even if the admin endpoint has no token. It must contain no secret.
    *
    * @param facts by label, in the order of their display
    * @param rows of a table, each with the same column names in the same order

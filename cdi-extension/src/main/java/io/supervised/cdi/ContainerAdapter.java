@@ -22,6 +22,11 @@ public interface ContainerAdapter {
     return false;
   }
 
+  /** Whether the container learns the user of a call, and applies its own security annotations to every bean. */
+  default boolean securesAllBeans() {
+    return false;
+  }
+
   /** Whether the container runs the application's tests, whose data must not outlive them. */
   default boolean runsTests() {
     return false;

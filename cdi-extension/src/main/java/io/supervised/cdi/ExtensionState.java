@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
+import io.supervised.cdi.context.CallerPrincipal;
 import io.supervised.cdi.inject.PassivatingTarget;
 import io.supervised.cdi.inject.StubbingTarget;
 import io.supervised.cdi.inject.SupervisedPoints;
@@ -89,6 +90,8 @@ final class ExtensionState {
     } else if (isPassivating(annotated)) {
       points.takeOver(real);
       event.setInjectionTarget(new PassivatingTarget<>(real, shown));
+    } else {
+      CallerPrincipal.install(event, runtime::calls);
     }
   }
 
@@ -100,9 +103,11 @@ final class ExtensionState {
 
   void remember(ProcessBean<?> event) {
     deployment.enabled(event.getBean(), event.getAnnotated());
+    runtime.userPoints().see(event.getBean());
     if (event.getAnnotated() instanceof AnnotatedType<?> type) {
       scopes.putIfAbsent(type.getJavaClass(), event.getBean().getScope());
       modules.see(type.getJavaClass());
+      runtime.userPoints().see(type);
     }
   }
 

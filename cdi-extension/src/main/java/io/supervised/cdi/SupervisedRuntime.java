@@ -9,6 +9,7 @@ import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
 import io.supervised.cdi.context.CallContexts;
+import io.supervised.cdi.context.UserPoints;
 import io.supervised.cdi.definition.HandlerBeans;
 import io.supervised.cdi.inject.ChildPoints;
 import io.supervised.cdi.inject.CreationContext;
@@ -60,6 +61,7 @@ public final class SupervisedRuntime {
   private final Deployment deployment;
   private final ChildPoints childPoints = new ChildPoints();
   private final SupervisorPoints supervisorPoints = new SupervisorPoints();
+  private final UserPoints userPoints;
   private final CreationContext frames = new CreationContext();
   private final ApplicationEvents events = new ApplicationEvents(this::supervisor, frames);
   private final DurableEvents durableEvents = new DurableEvents(this::supervisor, frames);
@@ -81,6 +83,7 @@ public final class SupervisedRuntime {
   public SupervisedRuntime(ContainerAdapter adapter) {
     this.adapter = adapter;
     this.deployment = new Deployment(adapter);
+    this.userPoints = new UserPoints(adapter.securesAllBeans());
   }
 
   Deployment deployment() {
@@ -95,6 +98,14 @@ public final class SupervisedRuntime {
     return frames;
   }
 
+  UserPoints userPoints() {
+    return userPoints;
+  }
+
+  CallContexts calls() {
+    return requireNonNull(calls);
+  }
+
   ChildPoints childPoints() {
     return childPoints;
   }
@@ -107,6 +118,7 @@ public final class SupervisedRuntime {
 
   /** Registers any other enabled bean, which matters if it is a value adapter or has units of work. */
   public void see(Bean<?> bean) {
+    userPoints.see(bean);
     deployment.valueAdapters().see(bean, null);
     deployment.units().see(bean.getBeanClass());
     deployment.code().see(bean.getBeanClass());
@@ -117,6 +129,7 @@ public final class SupervisedRuntime {
   public void see(InjectionPoint point) {
     childPoints.see(point);
     supervisorPoints.see(point);
+    userPoints.see(point);
     deployment.code().see(point);
     events.see(point);
     durableEvents.see(point);
@@ -160,8 +173,9 @@ public final class SupervisedRuntime {
         config.context(),
         container,
         deployment.libraries(),
-        Stream.concat(deployment.types().stream(), handlers.stream()).toList(),
-        contexts);
+        userPoints,
+        contexts,
+        () -> supervisor().currentActivation().isPresent());
     Consumer<SupervisedBean> stubbed = bean -> beans.put(bean.type(), bean);
     List<String> adapterProblems = deployment.valueAdapters().define(container);
     boolean runsTests = adapter.runsTests() || settings.isMasked("supervised.store.type");
@@ -182,6 +196,7 @@ public final class SupervisedRuntime {
     problems.addAll(deployment.problems());
     problems.addAll(adapterProblems);
     problems.addAll(resolveHandlers(container));
+    problems.addAll(calls.define(configured, handlers));
     problems.addAll(deployment.units().problems(configuration.ownership().available()));
     configuration = configuration.with(configuration
         .calls()
@@ -208,7 +223,7 @@ public final class SupervisedRuntime {
     } else if (configured.isEmpty()) {
       ExtensionLog.LOG.noBeans();
     } else {
-      deployment.warn(configured, configuration.calls().allowed(), loader, calls.enforcesRoles());
+      deployment.warn(configured, configuration.calls().allowed(), loader, true);
       if (!testWithoutDatabase) {
         config.logProductionGaps(configuration);
       }
@@ -338,6 +353,10 @@ public final class SupervisedRuntime {
 
   private ContainerNode node() {
     return requireNonNull(node, "the container has not finished discovery");
+  }
+
+  public Optional<String> callerName() {
+    return calls().currentName();
   }
 
   public Set<String> callerRoles() {

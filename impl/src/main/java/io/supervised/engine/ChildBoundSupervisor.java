@@ -3,6 +3,7 @@ package io.supervised.engine;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.child.activation.LiveChild;
 import java.lang.reflect.InvocationHandler;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChildBoundSupervisor implements InvocationHandler {
 
   private static final Set<String> STOPPING = Set.of("terminateChild", "restartChild", "move");
+
+  /** The full name of the child that stops itself from the running task, which need not be one of the node's. */
+  private static final TaskLocal<String> STOPPING_ITSELF = new TaskLocal<>();
 
   private final Supervisor supervisor;
   private final LiveChild child;
@@ -54,10 +58,9 @@ public final class ChildBoundSupervisor implements InvocationHandler {
         return true;
       } else if (STOPPING.contains(method.getName())
           && arguments != null
-          && isContinuationOf(arguments[0])) {
-        return method.getName().equals("terminateChild") && child.terminateWithPendingCall()
-            ? true
-            : child.runAwaited(() -> method.invoke(supervisor, arguments));
+          && isOwnName(arguments[0])) {
+        return STOPPING_ITSELF.<@Nullable Object, Exception, Exception>with(
+            child.plan().name(), () -> stopItself(method, arguments));
       }
       Object result = method.invoke(supervisor, arguments);
       return result instanceof ScopedEntities<?> entities
@@ -68,10 +71,22 @@ public final class ChildBoundSupervisor implements InvocationHandler {
     }
   }
 
+  private @Nullable Object stopItself(Method method, Object[] arguments) throws Exception {
+    if (!child.hasCallOnOtherThread()) {
+      return method.invoke(supervisor, arguments);
+    }
+    return method.getName().equals("terminateChild") && child.terminateWithPendingCall()
+        ? true
+        : child.runAwaited(() -> method.invoke(supervisor, arguments));
+  }
+
+  static boolean isStoppingItself(String fullName) {
+    return fullName.equals(STOPPING_ITSELF.get());
+  }
+
   /** The field may hold another supervisor than the child's, in which the same name is that of another child. */
-  private boolean isContinuationOf(@Nullable Object name) {
+  private boolean isOwnName(@Nullable Object name) {
     return child.name().equals(name)
-        && child.hasCallOnOtherThread()
         && supervisor.child(child.bean().type(), child.name()) instanceof ChildReference<?> named
         && named.fullName().equals(child.plan().name());
   }

@@ -10,6 +10,7 @@ import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChangingResult;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.ContextPropagation;
+import io.supervised.engine.call.ContextPropagation.Access;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.child.bean.EntityType;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the running node that all supervisors of an application share. Thread-safe. */
@@ -77,6 +79,19 @@ final class NodeSlot implements ChildReference.RouterProvider {
         throw EngineLog.LOG.entityName(spec.name(), bean.name());
       }
     }
+  }
+
+  /**
+   * Throws if the user of this thread may not use a child in this way. The code of the child itself needs no role.
+   *
+   * @param bean gives the name of the child's bean, or nothing if there is no such child
+   */
+  void checkAccess(Access access, String fullName, Supplier<Optional<String>> bean) {
+    propagation.checkAccess(access, () -> isRunning(fullName) ? Optional.empty() : bean.get());
+  }
+
+  private boolean isRunning(String fullName) {
+    return current().filter(running -> running.isCurrentChild(fullName)).isPresent();
   }
 
   /** Sets the node that is starting, or null after it has stopped. */

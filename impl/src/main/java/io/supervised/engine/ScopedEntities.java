@@ -8,6 +8,7 @@ import io.supervised.Supervisor;
 import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.call.ContextPropagation.Access;
 import io.supervised.engine.call.SupervisorLocator;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.call.monitor.BlockingGuard;
@@ -69,6 +70,7 @@ record ScopedEntities<T>(
     ChildReference<T> child = (ChildReference<T>) child(id);
     BlockingGuard.check("ifExists");
     String name = child.fullName();
+    checkAccess(Access.LOOKUP, name);
     return lookUp(name, false, () -> Optional.of(Snapshot.NONE).filter(any -> exists(name)))
         .map(found -> child.existingOnly().proxy());
   }
@@ -102,6 +104,7 @@ record ScopedEntities<T>(
     }
     String name = scope.full(name(id));
     BlockingGuard.check("read");
+    checkAccess(Access.DATA, name);
     Node node = node();
     return lookUp(
             name,
@@ -155,6 +158,7 @@ record ScopedEntities<T>(
   @Override
   public IdPage ids(@Nullable String from, int limit) {
     slot.checkQuery("ids");
+    checkAccessToAll();
     if (from == null) {
       queried(scope.prefix() + entity.prefix());
     }
@@ -165,6 +169,7 @@ record ScopedEntities<T>(
   @Override
   public long count() {
     slot.checkQuery("count");
+    checkAccessToAll();
     queried(scope.prefix() + entity.prefix());
     return read(BeanChildren::count);
   }
@@ -174,9 +179,23 @@ record ScopedEntities<T>(
     return new Query(new QuerySource(
         bean(),
         scope.prefix() + entity.prefix(),
-        () -> features().queries,
+        () -> {
+          checkAccessToAll(); // for each page, because a query can outlive its user
+          return features().queries;
+        },
         deadline,
         this::queried));
+  }
+
+  /** The node comes first, because it learns from the members how a bean that it lacks is restricted. */
+  private void checkAccess(Access access, String name) {
+    node();
+    slot.checkAccess(access, name, () -> Optional.of(entity.name()));
+  }
+
+  private void checkAccessToAll() {
+    node();
+    slot.propagation.checkAccess(Access.DATA, () -> Optional.of(entity.name()));
   }
 
   /** A library that queries its own entities expects to see only committed states, and the application cannot change it. */

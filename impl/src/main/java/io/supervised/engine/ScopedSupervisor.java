@@ -23,7 +23,9 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.call.ContextPropagation.Access;
 import io.supervised.engine.call.monitor.BlockingGuard;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.feature.outbox.LibraryOutbox;
 import io.supervised.engine.feature.unit.UnitScope;
@@ -182,10 +184,23 @@ public class ScopedSupervisor implements Supervisor {
     BlockingGuard.check("terminateChild");
     String full = scope.full(name);
     ChildOperations operations = operationsInUnit("The termination of child '" + full + "'");
+    if (!ChildBoundSupervisor.isStoppingItself(full)) {
+      slot.checkAccess(
+          Access.DATA, full, () -> entityTypeOf(name).or(() -> operations.findBean(full)));
+    }
     // A rollback undoes the child's own termination, and that of a unit of work.
     return (OutsideEffects.isCallOf(full) || UnitScope.current() != null)
         ? operations.terminate(full)
         : recorded(() -> operations.terminate(full), existed -> existed);
+  }
+
+  /** The name of an entity begins with that of its type, so its check needs no request, and does not depend on its existence. */
+  private Optional<String> entityTypeOf(String name) {
+    return slot.beans.stream()
+        .flatMap(bean -> bean.entity().stream())
+        .filter(type -> name.startsWith(type.prefix()))
+        .map(EntityType::name)
+        .findFirst();
   }
 
   /** The termination by an operator or the test kit, which gives up the reliable messages that cannot be delivered at once. */
@@ -410,6 +425,7 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public boolean exists(String name) {
     String full = scope.full(name);
+    slot.checkAccess(Access.LOOKUP, full, () -> entityTypeOf(name));
     return registry("exists")
         .map(running -> running.requireComplete(full).exists(full))
         .orElse(false);
@@ -418,6 +434,7 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public boolean isPassivated(String name) {
     String full = scope.full(name);
+    slot.checkAccess(Access.LOOKUP, full, () -> entityTypeOf(name));
     return registry("isPassivated")
         .map(running -> running.requireComplete(full).passivated().contains(full))
         .orElse(false);

@@ -47,8 +47,7 @@ import org.junit.jupiter.api.Test;
       CallbacksTest.Parcel.class,
       CallbacksTest.Receipt.class,
       CallbacksTest.Forwarder.class
-    },
-    settings = {"supervised.context.principal=true", "supervised.context.enforce-roles=true"})
+    })
 class CallbacksTest {
 
   record Ended(String what) {}

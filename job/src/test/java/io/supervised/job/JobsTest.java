@@ -63,9 +63,7 @@ import org.junit.jupiter.api.Test;
       JobsTest.Checkout.class
     },
     settings = {
-      "supervised.serialization.allow=io.supervised.job.Scripts$Same,io.supervised.job.Scripts$Wide",
-      "supervised.context.principal=true",
-      "supervised.context.enforce-roles=true"
+      "supervised.serialization.allow=io.supervised.job.Scripts$Same,io.supervised.job.Scripts$Wide"
     })
 class JobsTest {
 

@@ -120,8 +120,6 @@ final class Shop implements AutoCloseable {
     Map<String, String> all = new HashMap<>(Map.of(
         "supervised.segments",
         "8",
-        "supervised.context.principal",
-        "true",
         "supervised.admin.port",
         Integer.toString(TestPorts.draw()),
         "supervised.admin.token",

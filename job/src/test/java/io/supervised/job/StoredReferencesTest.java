@@ -33,11 +33,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = {Jobs.class, StoredReferencesTest.Held.class, StoredReferencesTest.Listener.class},
-    settings = {
-      "supervised.admin.port=17798",
-      ReleasedBackup.TOKEN_SETTING,
-      "supervised.segments=4",
-      "supervised.context.principal=true"
+    settings = {"supervised.admin.port=17798", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 class StoredReferencesTest {
 

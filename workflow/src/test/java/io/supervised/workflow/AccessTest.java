@@ -57,7 +57,6 @@ import org.junit.jupiter.api.io.TempDir;
       AccessTest.Archive.class
     },
     settings = {
-      "supervised.context.enforce-roles=true",
       "supervised.bean.scripted.shutdown-timeout=100ms",
       "supervised.admin.port=17756",
       "supervised.admin.token=" + OperatorTest.TOKEN
@@ -118,7 +117,10 @@ class AccessTest extends ScriptedRuns {
         payout::resume,
         payout::history,
         payout::export,
-        () -> workflows.query(Payout.class));
+        () -> workflows.query(Payout.class),
+        () -> supervisor().entities(Payout.class).count(),
+        () -> supervisor().entities(Payout.class).ifExists("1"),
+        () -> supervisor().entities(Payout.class).delete("1"));
     Runnable assertDenied = () -> assertThat(operations)
         .allSatisfy(each -> assertThatThrownBy(each).isInstanceOf(CallDeniedException.class));
 
@@ -135,6 +137,25 @@ class AccessTest extends ScriptedRuns {
     caller.runAs("bob", Set.of("clerk"), assertDenied::run);
     assertThatThrownBy(() -> resultOf(payout)).hasCauseInstanceOf(CallDeniedException.class);
     assertThat(command("inspect", "payout/1")).contains("COMPLETED");
+  }
+
+  @Test
+  void an_operator_lists_and_cancels_a_restricted_run() {
+    CallerIdentity caller = cluster.node(0).get(CallerIdentity.class);
+    WorkflowRun<String, String> payout = workflows.of(Payout.class, "unwanted");
+    caller.runAs("ada", Set.of("finance"), () -> payout.start(""));
+    cluster.awaitDeliveries();
+
+    assertThat(command("workflows")).contains("payout");
+    command("act", "payout/unwanted", "cancel");
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(command("inspect", "payout/unwanted")).contains("CANCELLED"));
+    assertThat(caller.callAs(
+            "ada", Set.of("finance"), () -> supervisor().entities(Payout.class).delete("unwanted")))
+        .isTrue();
   }
 
   @Test

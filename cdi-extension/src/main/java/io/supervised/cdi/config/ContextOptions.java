@@ -1,34 +1,36 @@
 package io.supervised.cdi.config;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The settings {@code supervised.context.*}.
  *
- * @param principal whether calls carry the caller's identity
- * @param enforceRoles whether children check {@code @RolesAllowed} and {@code @DenyAll}
+ * @param earlierNodesEnforce whether the operator has had the nodes of the previous release check roles, which this one always does
  * @param roles the roles that calls carry in addition to those in annotations
  * @param mdcKeys the MDC entries that calls carry
  */
 public record ContextOptions(
-    boolean principal, boolean enforceRoles, List<String> roles, List<String> mdcKeys) {
+    boolean earlierNodesEnforce, List<String> roles, List<String> mdcKeys) {
+
+  /** No role contains these, but a list with a comment or another separator does. */
+  private static final Pattern MISWRITTEN = Pattern.compile("(^|\\s)#|;");
 
   static ContextOptions read(Keys keys) {
-    boolean enforceRoles = keys.flag("supervised.context.enforce-roles", false);
-    String principalKey = "supervised.context.principal";
-    boolean principal = keys.flag(principalKey, enforceRoles);
-    if (enforceRoles && !principal) {
+    String rolesKey = "supervised.context.roles";
+    List<String> roles = list(keys, rolesKey);
+    if (roles.stream().anyMatch(role -> MISWRITTEN.matcher(role).find())) {
       keys.problem(
-          principalKey,
-          "false",
-          "'true', because supervised.context.enforce-roles needs the caller's identity");
+          rolesKey,
+          String.join(",", roles),
+          "roles that are separated by commas, without a comment");
     }
-    return new ContextOptions(
-        principal,
-        enforceRoles,
-        list(keys, "supervised.context.roles"),
-        list(keys, "supervised.context.mdc"));
+    String enforceKey = "supervised.context.enforce-roles";
+    boolean enforced = keys.word(
+            enforceKey, "'true', or no such key, because roles are always enforced", "true"::equals)
+        .isPresent();
+    return new ContextOptions(enforced, roles, list(keys, "supervised.context.mdc"));
   }
 
   private static List<String> list(Keys keys, String key) {

@@ -19,12 +19,22 @@ record CallContext(Identity identity, Map<String, String> values, List<String> t
 
   private static final String PRINCIPAL = "supervised.principal";
   private static final String ROLE = "supervised.role";
+  private static final String OPERATOR = "supervised.operator";
   private static final String VALUE = "supervised.value.";
+
+  /** The user that the called code sees, and passes on. */
+  Identity actingUser() {
+    return identity.equals(Identity.OPERATOR) ? Identity.ANONYMOUS : identity;
+  }
 
   List<String> encode() {
     List<String> entries = new ArrayList<>(trace);
     identity.name().ifPresent(name -> Collections.addAll(entries, PRINCIPAL, name));
-    identity.roles().forEach(role -> Collections.addAll(entries, ROLE, role));
+    if (identity.equals(Identity.OPERATOR)) {
+      Collections.addAll(entries, OPERATOR, ""); // the previous release would pass a role on
+    } else {
+      identity.roles().forEach(role -> Collections.addAll(entries, ROLE, role));
+    }
     values.forEach((name, value) -> Collections.addAll(entries, VALUE + name, value));
     return entries;
   }
@@ -41,6 +51,8 @@ record CallContext(Identity identity, Map<String, String> values, List<String> t
         principal = Optional.of(value);
       } else if (name.equals(ROLE)) {
         roles.add(value);
+      } else if (name.equals(OPERATOR)) {
+        roles.addAll(Identity.OPERATOR.roles());
       } else if (name.startsWith(VALUE)) {
         values.put(name.substring(VALUE.length()), value);
       } else {

@@ -10,7 +10,9 @@ import io.supervised.cdi.transaction.CommitGuard;
 import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallCommit.Body;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.RegistrarNames;
@@ -24,15 +26,16 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.security.Principal;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,46 +49,69 @@ public final class CallContexts {
 
   private record Call(Method method, CallContext context) {}
 
-  /** The beans that take part in calls. {@code users} is null unless calls carry the principal. */
-  private record Participants(
-      Propagators propagators, @Nullable IdentityLookup users) {
-    boolean isEmpty() {
-      return users == null && propagators.isEmpty();
-    }
-  }
+  /** The beans that take part in calls. */
+  private record Participants(Propagators propagators, IdentityLookup users) {}
 
   private final ContextOptions options;
   private final BeanManager container;
   private final LibraryBeans libraries;
-  private final Collection<Class<?>> beans;
+  private final UserPoints points;
+  private final BooleanSupplier inChild;
   private final RequestContexts requests;
   private final ApplicationContexts contexts;
   private final AbandonedTransactions transactions;
   private final CommitGuard commits;
-  private final ThreadIdentity user = new ThreadIdentity(() -> participants().users());
-  private final RoleRules rules = new RoleRules();
+  private final ThreadIdentity user;
   private final TaskLocal<Call> current = new TaskLocal<>();
 
   private volatile @Nullable Participants participants;
+  private volatile AccessChecks access;
 
+  /** {@code inChild} tells whether the thread runs the code of a child. */
   public CallContexts(
       ContextOptions options,
       BeanManager container,
       LibraryBeans libraries,
-      Collection<Class<?>> beans,
-      ApplicationContexts contexts) {
+      UserPoints points,
+      ApplicationContexts contexts,
+      BooleanSupplier inChild) {
     this.contexts = contexts;
     this.transactions = new AbandonedTransactions(container);
     this.commits = new CommitGuard(container);
     this.options = options;
     this.container = container;
     this.libraries = libraries;
-    this.beans = beans;
+    this.points = points;
+    this.inChild = inChild;
+    this.access = new AccessChecks(options, List.of(), List.of(), false);
+    this.user = new ThreadIdentity(
+        () -> participants().users(), () -> !carriesUser() && inChild.getAsBoolean());
     this.requests = new RequestContexts(container);
   }
 
-  public boolean enforcesRoles() {
-    return options.enforceRoles();
+  /** Finds out what the beans need to know of their callers, and returns the problems. To be called before the node is created. */
+  public List<String> define(List<SupervisedBean> beans, List<Class<?>> handlers) {
+    List<String> problems =
+        points.resolve(beans.stream().<Class<?>>map(SupervisedBean::type).toList(), handlers);
+    List<Class<?>> secured = points.checkedByContainer().toList();
+    access = new AccessChecks(
+        options,
+        beans,
+        Stream.concat(handlers.stream(), secured.stream()).toList(),
+        points.isUserInjected() || !secured.isEmpty());
+    return problems;
+  }
+
+  private boolean carriesUser() {
+    return access.demand().carried();
+  }
+
+  private boolean carriesNothing() {
+    return !carriesUser() && participants().propagators().isEmpty();
+  }
+
+  private Identity carriedUser() {
+    return carriesUser() ? user.current() : Identity.ANONYMOUS;
   }
 
   /** Adds this context to the trace context that a node already propagates. */
@@ -120,15 +146,13 @@ public final class CallContexts {
     // A request-scoped propagator needs a request to report its name.
     Propagators propagators =
         custom.isEmpty() ? new Propagators(found) : requests.get(() -> new Propagators(found));
-    if (!options.principal()) {
-      return new Participants(propagators, null);
-    }
-    Set<String> roles = Stream.concat(
-            options.roles().stream(), beans.stream().flatMap(RoleRules::rolesOf))
-        .collect(Collectors.toSet());
     return new Participants(
         propagators,
-        new IdentityLookup(all, hidden(IdentitySource.class), roles, contexts::areApplied));
+        new IdentityLookup(
+            all,
+            hidden(IdentitySource.class),
+            () -> access.demand().roles(),
+            contexts::areApplied));
   }
 
   /** The beans of a WAR in an EAR are hidden on purpose, because they must not act for the other modules. */
@@ -151,9 +175,14 @@ public final class CallContexts {
     return user;
   }
 
+  /** The name of the user that a call would carry. */
+  public Optional<String> currentName() {
+    return carriedUser().name();
+  }
+
   /** The roles of {@link #identity} that calls carry. */
   public Set<String> currentRoles() {
-    return Set.copyOf(user.current().roles());
+    return Set.copyOf(carriedUser().roles());
   }
 
   /** Records the roles of a user who opens a WebSocket. */
@@ -161,18 +190,33 @@ public final class CallContexts {
     user.rememberHandshake(principal, hasRole);
   }
 
-  /** Makes the {@code Principal} that a bean injects name the caller, if calls carry one. */
+  /** Makes the {@code Principal} that a supervised bean injects name the caller. */
   public InstanceFactory withPrincipal(Class<?> bean, InstanceFactory factory) {
-    List<Field> fields = options.principal() ? CallerPrincipal.fieldsOf(bean) : List.of();
-    fields.forEach(field -> field.setAccessible(true));
-    CallerPrincipal principal = new CallerPrincipal(identity());
-    return child -> {
-      InstanceFactory.Instance instance = factory.create(child);
+    List<Field> fields = CallerPrincipal.fieldsOf(bean);
+    return fields.isEmpty()
+        ? factory
+        : child -> {
+          InstanceFactory.Instance instance = factory.create(child);
+          replacePrincipals(instance.target(), fields, () -> true);
+          return instance;
+        };
+  }
+
+  void replacePrincipals(Class<?> bean, Object instance, List<Field> fields) {
+    if (points.needsCallerPrincipal(bean)) {
+      replacePrincipals(instance, fields, inChild);
+    }
+  }
+
+  private void replacePrincipals(Object instance, List<Field> fields, BooleanSupplier applies) {
+    try {
       for (Field field : fields) {
-        field.set(instance.target(), principal);
+        field.setAccessible(true);
+        field.set(instance, new CallerPrincipal(user, applies, (Principal) field.get(instance)));
       }
-      return instance;
-    };
+    } catch (IllegalAccessException ofRecord) {
+      throw new IllegalStateException(ofRecord);
+    }
   }
 
   private final class Propagation implements ContextPropagation {
@@ -187,10 +231,10 @@ public final class CallContexts {
     public List<String> capture(String child, boolean direct) {
       List<String> trace = traces.capture(child, direct);
       // The engine's own commands must not depend on application code.
-      if (RegistrarNames.isRegistrar(child) || participants().isEmpty()) {
+      if (RegistrarNames.isRegistrar(child) || carriesNothing()) {
         return trace;
       }
-      return new CallContext(user.current(), ownValues(), trace).encode();
+      return new CallContext(carriedUser(), ownValues(), trace).encode();
     }
 
     /** A task that runs within the wait of a call must not pass on the values of that call. */
@@ -205,13 +249,11 @@ public final class CallContexts {
 
     @Override
     public ContextPropagation.Scope enter(Class<?> bean, Method method, List<String> entries) {
-      if (bean == Registrar.class || participants().isEmpty()) {
+      if (bean == Registrar.class || carriesNothing()) {
         return traces.enter(bean, method, entries);
       }
       CallContext context = CallContext.decode(entries);
-      if (options.enforceRoles()) {
-        rules.check(bean, method, context.identity());
-      }
+      access.check(bean, method, context.identity());
       ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
       return new ContextPropagation.Scope() {
         @Override
@@ -221,7 +263,7 @@ public final class CallContexts {
           return current.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
               new Call(method, context),
               () -> user.<@Nullable Object, IllegalAccessException, InvocationTargetException>actAs(
-                  context.identity(), call::invoke));
+                  context.actingUser(), call::invoke));
         }
 
         @Override
@@ -233,14 +275,27 @@ public final class CallContexts {
 
     @Override
     public void checkRoles(Class<?> bean, Method method) {
-      if (options.enforceRoles()) {
-        rules.check(bean, method, user.current());
-      }
+      access.check(bean, method, carriedUser());
+    }
+
+    @Override
+    public void checkAccess(Access kind, Supplier<Optional<String>> bean) {
+      access.check(kind, bean, user::current);
+    }
+
+    @Override
+    public Set<String> labels() {
+      return access.labels();
+    }
+
+    @Override
+    public void joined(Supplier<List<Member>> members) {
+      access.joined(members);
     }
 
     @Override
     public void resume(List<String> entries, Runnable code) {
-      if (participants().isEmpty()) {
+      if (carriesNothing()) {
         traces.resume(entries, code);
         return;
       }
@@ -248,7 +303,7 @@ public final class CallContexts {
       Callable<Object> traced = Executors.callable(() -> traces.resume(context.trace(), code));
       try {
         user.<Object, Exception, Exception>actAs(
-            context.identity(),
+            context.actingUser(),
             () -> requests.in(() -> participants().propagators().with(context.values(), traced)));
       } catch (RuntimeException failed) {
         throw failed;
@@ -269,9 +324,9 @@ public final class CallContexts {
           () -> contexts.in(bean, () -> commits.aroundHandler(bean, () -> requests.in(checked)));
       return traces.runHandler(
           new HandlerCall(bean, context.trace(), call.span(), call.attributes(), call.ended()),
-          participants().isEmpty()
+          carriesNothing()
               ? inModule
-              : () -> user.<V, Exception, Exception>actAs(context.identity(), inModule::call));
+              : () -> user.<V, Exception, Exception>actAs(context.actingUser(), inModule::call));
     }
 
     @Override

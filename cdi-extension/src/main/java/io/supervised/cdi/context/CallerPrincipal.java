@@ -1,10 +1,17 @@
 package io.supervised.cdi.context;
 
 import io.supervised.CallerIdentity;
+import io.supervised.cdi.inject.ForwardingTarget;
+import io.supervised.cdi.inject.RealInstance;
 import io.supervised.engine.base.stub.Declarations;
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.spi.InjectionTarget;
+import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.inject.Inject;
 import jakarta.inject.Qualifier;
+import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
@@ -12,19 +19,33 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.security.Principal;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Replaces the container's {@link Principal} in a child, because no portable API sets the container's user. */
-record CallerPrincipal(CallerIdentity caller) implements Principal {
+/**
+ * Replaces the container's {@link Principal} in the beans that run in a child, because no portable API sets the container's user.
+ *
+ * @param inChild whether the thread runs the code of a child
+ * @param replaced answers for any other code
+ */
+@SuppressWarnings("serial") // writeReplace substitutes the container's object
+public record CallerPrincipal(CallerIdentity caller, BooleanSupplier inChild, Principal replaced)
+    implements Principal, Serializable {
 
   @Override
   public String getName() {
-    return caller.name().orElse("anonymous");
+    return inChild.getAsBoolean() ? caller.name().orElse("anonymous") : replaced.getName();
   }
 
   @Override
   public String toString() {
     return getName();
+  }
+
+  /** A session, which no child uses, may hold a bean of the same class. */
+  private Object writeReplace() {
+    return replaced;
   }
 
   /** The fields of a bean that receive the container's principal: directly, or through a constructor or initializer. */
@@ -50,8 +71,34 @@ record CallerPrincipal(CallerIdentity caller) implements Principal {
   }
 
   private static boolean isUnqualified(AnnotatedElement point) {
-    return Stream.of(point.getAnnotations())
+    return isUnqualified(Stream.of(point.getAnnotations()));
+  }
+
+  static boolean isUnqualified(Stream<Annotation> annotations) {
+    return annotations
         .map(Annotation::annotationType)
-        .noneMatch(type -> type != Default.class && type.isAnnotationPresent(Qualifier.class));
+        .noneMatch(type -> type != Default.class
+            && type != Any.class
+            && type.isAnnotationPresent(Qualifier.class));
+  }
+
+  /** Has the principals of an ordinary bean replaced after each injection, if a child can reach that bean. */
+  public static <T> void install(ProcessInjectionTarget<T> event, Supplier<CallContexts> calls) {
+    Class<T> type = event.getAnnotatedType().getJavaClass();
+    if (event.getInjectionTarget().getInjectionPoints().stream()
+        .anyMatch(point -> point.getType() == Principal.class)) {
+      event.setInjectionTarget(
+          new Replacing<>(event.getInjectionTarget(), type, fieldsOf(type), calls));
+    }
+  }
+
+  private record Replacing<T>(
+      InjectionTarget<T> real, Class<T> type, List<Field> fields, Supplier<CallContexts> calls)
+      implements ForwardingTarget<T> {
+    @Override
+    public void inject(T instance, CreationalContext<T> context) {
+      real.inject(instance, context);
+      calls.get().replacePrincipals(type, RealInstance.of(instance, type), fields);
+    }
   }
 }

@@ -67,10 +67,74 @@ interface ContextLog extends BasicLogger {
   StartupException ambiguousIdentity();
 
   @Message(
+      id = 2828,
+      value =
+          "The caller may not look up, read or delete the children of bean '%s'; nothing has happened. Act as a user with one of the roles %s")
+  CallDeniedException accessDenied(String bean, List<String> roles);
+
+  @Message(
+      id = 2829,
+      value =
+          "Bean '%s' permits nobody to look up, read or delete its children; nothing has happened. Move @DenyAll from the class to its methods, or call a method")
+  CallDeniedException accessDeniedToAll(String bean);
+
+  @Message(
+      id = 2830,
+      value =
+          "This node enforces @RolesAllowed and @DenyAll, but the members %s run the previous release, which by default sends no user and admits everyone."
+              + " On that release, first set supervised.context.principal=true on all nodes, and then supervised.context.enforce-roles=true. Keep the second key on this node too, until those members have left."
+              + " Alternatively, stop all nodes for the upgrade")
+  StartupException earlierNodes(List<String> members);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 2831,
+      value =
+          "The members %s have joined with the previous release. Without supervised.context.enforce-roles=true, their children admit everyone, and this node denies their calls."
+              + " Set that key on all nodes")
+  void earlierNodesJoined(List<String> members);
+
+  @Message(
+      id = 2832,
+      value =
+          "%s. The call had no user. If it came from one of the members %s, which run the previous release, set supervised.context.enforce-roles=true there")
+  CallDeniedException deniedBesideEarlierNodes(String denial, List<String> members);
+
+  @Message(
+      id = 2833,
+      value =
+          "%s has @RolesAllowed or @DenyAll, but the node checks no call of that method of %s. Move the annotation to the method that callers invoke, or to the class")
+  String neverCalled(String method, String bean);
+
+  @Message(
+      id = 2835,
+      value =
+          "%s has @RolesAllowed or @DenyAll, but in %s the annotation of another type overrides it and admits more users. Annotate the method that overrides it")
+  String hiddenRestriction(String method, String bean);
+
+  @Message(
+      id = 2836,
+      value =
+          "%s has @%s, which has no effect in Jakarta EE. Import the annotation from jakarta.annotation.security")
+  String javaEeAnnotation(String bean, String annotation);
+
+  @Message(
+      id = 2837,
+      value =
+          "%s has @%s only through an extension, where the node does not read it. Put it on the class or the method")
+  String addedByExtension(String bean, String annotation);
+
+  @Message(
+      id = 2838,
+      value =
+          "%s injects the container's Principal into code that a child or handler uses, where it would not name the caller. Inject CallerIdentity instead")
+  String principalOfContainer(String point);
+
+  @Message(
       id = 7060,
       value =
-          "The block did not run, because calls carry no user. Set supervised.context.principal=true")
-  IllegalStateException principalNotCarried();
+          "The user of this call is unknown, because no bean injects CallerIdentity, so calls carry no user. Inject it into any bean, instead of only looking it up")
+  IllegalStateException userNotCarried();
 
   @Message(
       id = 7061,

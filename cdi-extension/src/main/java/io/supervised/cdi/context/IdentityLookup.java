@@ -28,19 +28,20 @@ final class IdentityLookup {
       Pattern.compile("<?anonymous>?|unauthenticated|guest", Pattern.CASE_INSENSITIVE);
 
   private final List<IdentitySource> sources = new ArrayList<>();
-  private final Set<String> roles;
+  private final Supplier<Set<String>> roles;
   private final BooleanSupplier hasNoCaller;
 
   /**
    * Finds the sources.
    *
    * @param hidden the application's sources that {@code beans} does not find
+   * @param roles gives the roles that calls carry
    * @param inNodeContexts whether the thread has the contexts that the node has captured, whose user is the deployer of the application
    */
   IdentityLookup(
       Instance<Object> beans,
       List<IdentitySource> hidden,
-      Set<String> roles,
+      Supplier<Set<String>> roles,
       BooleanSupplier inNodeContexts) {
     this.roles = roles;
     Instance<IdentitySource> custom = beans.select(IdentitySource.class);
@@ -75,7 +76,7 @@ final class IdentityLookup {
 
   Identity identityOf(String name, Predicate<String> hasRole) {
     return new Identity(
-        Optional.of(name), roles.stream().filter(hasRole).collect(Collectors.toSet()));
+        Optional.of(name), roles.get().stream().filter(hasRole).collect(Collectors.toSet()));
   }
 
   Identity current() {

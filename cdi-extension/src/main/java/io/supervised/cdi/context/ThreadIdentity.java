@@ -1,10 +1,12 @@
 package io.supervised.cdi.context;
 
 import io.supervised.CallerIdentity;
+import io.supervised.engine.base.thread.OperatorScope;
 import io.supervised.engine.base.thread.TaskLocal;
 import java.security.Principal;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,27 +14,27 @@ import org.jspecify.annotations.Nullable;
 /** The user of whichever task asks: that of the innermost call or block, or else the one who is logged in. Thread-safe. */
 final class ThreadIdentity implements CallerIdentity {
 
-  private final Supplier<@Nullable IdentityLookup> logins;
+  private final Supplier<IdentityLookup> logins;
+  private final BooleanSupplier unknown;
   private final WebSocketUsers sockets = new WebSocketUsers();
   private final TaskLocal<Identity> acting = new TaskLocal<>();
 
-  /** The supplier returns null unless calls carry the principal. */
-  ThreadIdentity(Supplier<@Nullable IdentityLookup> logins) {
+  /** {@code unknown} tells whether the thread runs the code of a child to which calls carry no user. */
+  ThreadIdentity(Supplier<IdentityLookup> logins, BooleanSupplier unknown) {
     this.logins = logins;
+    this.unknown = unknown;
   }
 
   Identity current() {
-    IdentityLookup lookup = logins.get();
-    if (lookup == null) {
-      return Identity.ANONYMOUS;
-    }
     Identity user = acting.get();
     if (user != null) {
       return user;
+    } else if (OperatorScope.isActive()) {
+      return Identity.OPERATOR;
     }
     // A task that runs within the wait of a local call finds the login of that call in the thread's
     // request.
-    Identity login = lookup.current();
+    Identity login = logins.get().current();
     return login.equals(acting.ofThread()) ? Identity.ANONYMOUS : login;
   }
 
@@ -43,26 +45,23 @@ final class ThreadIdentity implements CallerIdentity {
   }
 
   void rememberHandshake(Principal principal, Predicate<String> hasRole) {
-    IdentityLookup lookup = logins.get();
-    if (lookup != null) {
-      sockets.remember(principal, lookup.identityOf(principal.getName(), hasRole));
-    }
+    sockets.remember(principal, logins.get().identityOf(principal.getName(), hasRole));
   }
 
   @Override
   public Optional<String> name() {
-    return current().name();
+    return known().name();
   }
 
   @Override
   public boolean isInRole(String role) {
-    return current().isInRole(role);
+    return known().isInRole(role);
   }
 
   @Override
   public <V extends @Nullable Object, X extends Exception> V callAs(
       String name, Set<String> roles, Work<V, X> work) throws X {
-    checkEnabled();
+
     if (name.isBlank()) {
       throw ContextLog.LOG.blankUser();
     }
@@ -72,7 +71,7 @@ final class ThreadIdentity implements CallerIdentity {
   @Override
   public <V extends @Nullable Object, X extends Exception> V callAs(
       @Nullable Principal user, Work<V, X> work) throws X {
-    checkEnabled();
+
     return callAs(
         user == null
             ? Identity.ANONYMOUS
@@ -80,10 +79,11 @@ final class ThreadIdentity implements CallerIdentity {
         work);
   }
 
-  private void checkEnabled() {
-    if (logins.get() == null) {
-      throw ContextLog.LOG.principalNotCarried();
+  private Identity known() {
+    if (unknown.getAsBoolean()) {
+      throw ContextLog.LOG.userNotCarried();
     }
+    return current();
   }
 
   private <V extends @Nullable Object, X extends Exception> V callAs(Identity user, Work<V, X> work)

@@ -5,8 +5,6 @@ import io.supervised.cdi.hazard.CreatedExceptions;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.child.bean.BeanPolicy;
-import jakarta.annotation.security.DenyAll;
-import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Interceptor;
@@ -99,10 +97,6 @@ public final class EjbConversion {
             ? "no further field needs @Keep"
             : "put @Keep on those of the fields " + fields
                 + " that must survive a restart, and make them non-final");
-    if (Declarations.annotationsIn(bean.type())
-        .anyMatch(each -> each instanceof RolesAllowed || each instanceof DenyAll)) {
-      lines.add("set supervised.context.enforce-roles=true, or every caller is admitted");
-    }
     return lines;
   }
 

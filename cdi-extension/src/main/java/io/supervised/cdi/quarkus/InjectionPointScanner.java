@@ -1,10 +1,12 @@
 package io.supervised.cdi.quarkus;
 
+import io.supervised.CallerIdentity;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildName;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
+import io.supervised.cdi.context.UserPoints;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
@@ -33,8 +35,11 @@ final class InjectionPointScanner {
   private record Point(DeclarationInfo declaration, Type type, boolean namesChild) {}
 
   private final List<Point> points = new ArrayList<>();
-  private final Set<String> relevantTypes = new HashSet<>(
-      Set.of(Child.class.getName(), Entities.class.getName(), Supervisor.class.getName()));
+  private final Set<String> relevantTypes = new HashSet<>(Set.of(
+      Child.class.getName(),
+      Entities.class.getName(),
+      Supervisor.class.getName(),
+      CallerIdentity.class.getName()));
 
   void scan(BeanInfo bean, Messages messages) {
     boolean supervised = BeanEnhancer.isEnhanced(bean);
@@ -84,7 +89,9 @@ final class InjectionPointScanner {
     }
     String[] locations = points.stream()
         .filter(point -> point.namesChild()
-            || isRelevant(point.type())
+            || isRelevant(point.type(), relevantTypes)
+            || (isRelevant(point.type(), UserPoints.BRIDGED)
+                && !UserPoints.isOfFramework(location(point.declaration())))
             || point.declaration().hasAnnotation(ClusterWide.class)
             || point.declaration().hasAnnotation(Durable.class))
         .map(point -> location(point.declaration()))
@@ -100,10 +107,11 @@ final class InjectionPointScanner {
         .createWith(ScannedPoints.Creator.class);
   }
 
-  private boolean isRelevant(Type type) {
+  private static boolean isRelevant(Type type, Set<String> relevantTypes) {
     return relevantTypes.contains(erasure(type))
         || (type.isParameterizedType()
-            && type.asParameterizedType().typeArguments().stream().anyMatch(this::isRelevant));
+            && type.asParameterizedType().typeArguments().stream()
+                .anyMatch(argument -> isRelevant(argument, relevantTypes)));
   }
 
   private static Type typeOf(DeclarationInfo point) {

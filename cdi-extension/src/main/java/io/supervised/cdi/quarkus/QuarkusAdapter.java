@@ -59,6 +59,11 @@ final class QuarkusAdapter implements ContainerAdapter {
   }
 
   @Override
+  public boolean securesAllBeans() {
+    return true;
+  }
+
+  @Override
   public boolean interceptsSelfInvocation() {
     return true;
   }

@@ -39,7 +39,7 @@ public class SecurityBridge implements CallContextPropagator {
 
   @Override
   public CallContextPropagator.Scope restore(@Nullable String unused) {
-    Optional<String> name = node.runtime().callerIdentity().name();
+    Optional<String> name = node.runtime().callerName();
     if (name.isEmpty()) {
       return () -> {};
     }

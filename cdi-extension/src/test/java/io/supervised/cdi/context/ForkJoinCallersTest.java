@@ -144,7 +144,7 @@ class ForkJoinCallersTest {
   static void start() {
     application = Application.start(
         TestPorts.draw(),
-        Map.of("supervised.context.enforce-roles", "true"),
+        Map.of(),
         List.of(new TransactionExtension()),
         Account.class,
         Bank.class,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,12 +31,12 @@ class IdentityLookupTest {
   void the_security_apis_are_optional(String missing) throws Exception {
     Class<?> type = new WithoutLibrary(missing, "io.supervised.cdi.context.")
         .loadClass(IdentityLookup.class.getName());
-    Constructor<?> constructor =
-        type.getDeclaredConstructor(Instance.class, List.class, Set.class, BooleanSupplier.class);
+    Constructor<?> constructor = type.getDeclaredConstructor(
+        Instance.class, List.class, Supplier.class, BooleanSupplier.class);
     constructor.setAccessible(true);
     try (SeContainer container = start()) {
       assertThat(constructor.newInstance(
-              container, List.of(), Set.of(), (BooleanSupplier) () -> false))
+              container, List.of(), (Supplier<Set<String>>) Set::of, (BooleanSupplier) () -> false))
           .isInstanceOf(type);
     }
   }
@@ -43,7 +44,8 @@ class IdentityLookupTest {
   @Test
   void jakarta_security_supplies_the_user_outside_a_servlet_request() {
     try (SeContainer container = start()) {
-      assertThat(new IdentityLookup(container, List.of(), Set.of("clerk", "manager"), () -> false)
+      assertThat(new IdentityLookup(
+                  container, List.of(), () -> Set.of("clerk", "manager"), () -> false)
               .current())
           .isEqualTo(new Identity(Optional.of("ada"), Set.of("manager")));
     }
@@ -54,7 +56,8 @@ class IdentityLookupTest {
   void the_placeholder_of_a_server_is_no_login(String placeholder) {
     try (SeContainer container = start()) {
       container.select(Security.class).get().user = placeholder;
-      assertThat(new IdentityLookup(container, List.of(), Set.of("manager"), () -> false).current())
+      assertThat(new IdentityLookup(container, List.of(), () -> Set.of("manager"), () -> false)
+              .current())
           .isEqualTo(Identity.ANONYMOUS);
     }
   }
@@ -62,7 +65,8 @@ class IdentityLookupTest {
   @Test
   void timers_do_not_inherit_the_user_who_deployed_the_application() {
     try (SeContainer container = start()) {
-      assertThat(new IdentityLookup(container, List.of(), Set.of("manager"), () -> true).current())
+      assertThat(new IdentityLookup(container, List.of(), () -> Set.of("manager"), () -> true)
+              .current())
           .isEqualTo(Identity.ANONYMOUS);
     }
   }
@@ -73,7 +77,8 @@ class IdentityLookupTest {
     try (SeContainer container = start()) {
       container.select(Security.class).get().user = "anonymous";
       TestNaming.bind("java:comp/EJBContext", withCaller(EJBContext.class, () -> "bob"));
-      assertThat(new IdentityLookup(container, List.of(), Set.of("clerk", "manager"), () -> false)
+      assertThat(new IdentityLookup(
+                  container, List.of(), () -> Set.of("clerk", "manager"), () -> false)
               .current())
           .isEqualTo(new Identity(Optional.of("bob"), Set.of("manager")));
     } finally {
@@ -91,7 +96,7 @@ class IdentityLookupTest {
         .initialize()) {
       container.select(RequestInSessionBean.class).get().throwing = throwing;
       IdentityLookup lookup =
-          new IdentityLookup(container, List.of(), Set.of("clerk", "manager"), () -> false);
+          new IdentityLookup(container, List.of(), () -> Set.of("clerk", "manager"), () -> false);
       assertThat(lookup.current()).isEqualTo(new Identity(Optional.of("ada"), Set.of("manager")));
 
       container.select(Security.class).get().user = "bob";

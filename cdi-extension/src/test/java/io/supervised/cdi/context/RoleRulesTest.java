@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.supervised.spi.DefinesRoles;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,55 @@ class RoleRulesTest {
                 .check(Till.class, method, new Identity(Optional.of("ada"), Set.of(each))))
             == null)
         .containsExactly(role);
+  }
+
+  @RolesAllowed("a")
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface ForA {}
+
+  @ForA
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Nested {}
+
+  @RolesAllowed("b")
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface ForB {}
+
+  @Nested
+  static class Stereotyped {
+    public void start() {}
+
+    @ForB
+    public void other() {}
+  }
+
+  @ForA
+  @ForB
+  static class TwoStereotypes {
+    public void start() {}
+  }
+
+  static class Heir extends Stereotyped {
+    public void added() {}
+  }
+
+  @RolesAllowed("a")
+  interface Marker {}
+
+  static class Marked implements Marker {
+    public void start() {}
+  }
+
+  @RolesAllowed("a")
+  interface Administered {
+    void start();
+  }
+
+  static class PartlyAdministered implements Administered {
+    @Override
+    public void start() {}
+
+    public void open() {}
   }
 
   public abstract static class Library<T> {
@@ -89,9 +140,16 @@ class RoleRulesTest {
     "OnSuperclass, start, b a+b",
     "OnBoth, start, a+b",
     "OnBoth, open, a b a+b",
-    "OnOverload, start, a b a+b"
+    "OnOverload, start, a b a+b",
+    "Stereotyped, start, a a+b",
+    "Stereotyped, other, b a+b",
+    "TwoStereotypes, start, a+b",
+    "Heir, added, a a+b",
+    "Marked, start, a a+b",
+    "PartlyAdministered, start, a a+b",
+    "PartlyAdministered, open, a b a+b"
   })
-  void a_library_method_has_the_roles_of_the_defining_method_and_of_the_class(
+  void stereotypes_supertypes_and_the_defining_method_of_a_library_apply(
       String type, String name, String admitted) throws Exception {
     Class<?> bean = Class.forName(RoleRulesTest.class.getName() + "$" + type);
     Method method = bean.getMethod(name);

@@ -20,8 +20,8 @@ class ThreadIdentityTest {
   private static SeContainer container;
 
   private final IdentityLookup logins =
-      new IdentityLookup(container, List.of(), Set.of("clerk", "manager"), () -> false);
-  private final ThreadIdentity caller = new ThreadIdentity(() -> logins);
+      new IdentityLookup(container, List.of(), () -> Set.of("clerk", "manager"), () -> false);
+  private final ThreadIdentity caller = new ThreadIdentity(() -> logins, () -> false);
 
   static class Bean {}
 
@@ -67,10 +67,10 @@ class ThreadIdentityTest {
   }
 
   @Test
-  void a_block_is_refused_without_a_name_or_if_calls_carry_no_user() {
+  void a_block_needs_a_name_and_an_unknown_user_is_not_taken_for_an_anonymous_one() {
     assertThatThrownBy(() -> caller.runAs(" ", Set.of(), () -> {}))
         .hasMessageContaining("SUPV07061");
-    assertThatThrownBy(() -> new ThreadIdentity(() -> null).runAs("ada", Set.of(), () -> {}))
+    assertThatThrownBy(() -> new ThreadIdentity(() -> logins, () -> true).name())
         .hasMessageContaining("SUPV07060");
   }
 }

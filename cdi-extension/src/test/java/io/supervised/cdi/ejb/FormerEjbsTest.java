@@ -139,7 +139,6 @@ class FormerEjbsTest {
                 "@Transactional",
                 "@Keep",
                 "[count]",
-                "enforce-roles",
                 "@Singleton",
                 "keepOn = Refusal",
                 "dontRollbackOn = Refusal",

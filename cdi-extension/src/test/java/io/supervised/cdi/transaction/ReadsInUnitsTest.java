@@ -171,15 +171,7 @@ class ReadsInUnitsTest {
   private static Application start(int port, String name) {
     return Application.start(
         port,
-        Map.of(
-            "supervised.node.name",
-            name,
-            "supervised.segments",
-            "4",
-            "supervised.context.principal",
-            "true",
-            "supervised.context.enforce-roles",
-            "true"),
+        Map.of("supervised.node.name", name, "supervised.segments", "4"),
         Account.class,
         Vault.class,
         Bank.class,

@@ -1,12 +1,16 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.child.commit.CallCommit.Body;
+import io.supervised.engine.core.member.Member;
 import io.supervised.spi.HandlerCall;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,26 @@ public interface ContextPropagation {
   /** Throws if {@link #enter} would deny a call of the current thread. */
   default void checkRoles(Class<?> bean, Method method) {}
 
+  /**
+   * Throws if the user of the current thread may not use the children of a bean in this way.
+   *
+   * @param bean gives the name of the bean, or nothing if the use needs no check. It is asked only if some bean is restricted.
+   */
+  default void checkAccess(Access access, Supplier<Optional<String>> bean) {}
+
+  /** The labels with which the node tells the other members what their calls must carry. */
+  default Set<String> labels() {
+    return Set.of();
+  }
+
+  /**
+   * Called when the node has become a member.
+   *
+   * @param members returns the same list until the members change
+   * @throws io.supervised.StartupException if the node cannot serve beside these members
+   */
+  default void joined(Supplier<List<Member>> members) {}
+
   /** Runs code of a child in a context that was captured earlier, without a check of roles. */
   default void resume(List<String> context, Runnable code) {
     code.run();
@@ -73,6 +97,14 @@ public interface ContextPropagation {
    * Must not throw.
    */
   default void afterCallback() {}
+
+  /** A use of children that calls none of their methods. */
+  enum Access {
+    /** Learns whether an entity exists. */
+    LOOKUP,
+    /** Reads, lists, counts or deletes them. */
+    DATA
+  }
 
   /** An applied context. */
   interface Scope extends AutoCloseable {

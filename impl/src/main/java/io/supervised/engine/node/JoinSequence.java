@@ -70,6 +70,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
       throw new IllegalStateException(refused);
     }
     checkFormatLevel();
+    configuration.calls().propagation().joined(() -> loop.state().members());
   }
 
   /** A node learns the members' levels from its first epoch. Members below the baseline may misread its frames and states. */

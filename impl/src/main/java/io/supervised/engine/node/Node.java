@@ -196,6 +196,11 @@ public final class Node {
             child, parts.hosting.lookup, parts.formats, parts.configuration, parts.loop::state));
   }
 
+  /** Whether this thread runs the code of the child with this full name. */
+  public boolean isCurrentChild(String child) {
+    return parts.hosting.currentChild.is(child);
+  }
+
   public NodeProbe probe() {
     return parts.probe;
   }

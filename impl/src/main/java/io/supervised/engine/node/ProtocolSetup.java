@@ -106,6 +106,7 @@ final class ProtocolSetup {
     Optional<String> application = plan.configuration().cluster().application().get();
     labels.addAll(ApplicationIdentity.of(application, plan.beans()).labels());
     labels.addAll(plan.subscriptions().labels());
+    labels.addAll(plan.configuration().calls().propagation().labels());
     DurableObservers durable = plan.subscriptions().durable();
     List<Set<String>> observed =
         durable.all().stream().map(DurableObservers.Observer::tags).toList();

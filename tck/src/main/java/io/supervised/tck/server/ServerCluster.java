@@ -126,8 +126,6 @@ public final class ServerCluster implements TckCluster {
         TimeFactor.seconds(90).toString(),
         "supervised.lease.duration",
         TimeFactor.seconds(10).toString(), // a full collection of a server can outlast the default
-        "supervised.context.principal",
-        "true",
         "supervised.bean.configured.instances",
         "2"));
     if (!kind.limits().containsKey(Check.TELEMETRY)) {

@@ -67,8 +67,6 @@ class EjbConversionTest {
         Map.of(
             "supervised.cluster.name",
             "conversion",
-            "supervised.context.enforce-roles",
-            "true",
             "supervised.transport.port",
             Integer.toString(ports.transport()),
             "supervised.call.deadline",

@@ -1,5 +1,6 @@
 package io.supervised.tck.upgrade;
 
+import io.supervised.CallerIdentity;
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.DuplicateValueException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,11 +44,14 @@ public final class BuildNode {
   private final Supervisor supervisor;
   private final Instance<FencedLocks> locks;
   private final Teller teller;
+  private final CallerIdentity caller;
   private final EntityLoad load;
   private final Map<String, Hold> holds = new HashMap<>();
   private final Map<String, CompletionStage<Integer>> expected = new HashMap<>();
 
-  private BuildNode(Supervisor supervisor, Instance<FencedLocks> locks, Teller teller) {
+  private BuildNode(
+      Supervisor supervisor, Instance<FencedLocks> locks, Teller teller, CallerIdentity caller) {
+    this.caller = caller;
     this.teller = teller;
     this.locks = locks;
     this.supervisor = supervisor;
@@ -75,13 +80,16 @@ public final class BuildNode {
                 Boolean.getBoolean(StartObserver.ENABLED)
                     ? new Class<?>[] {StartObserver.class}
                     : new Class<?>[0])
+            .addBeanClasses(
+                Boolean.getBoolean(Safe.ENABLED) ? new Class<?>[] {Safe.class} : new Class<?>[0])
             .initialize();
         BufferedReader orders =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       BuildNode node = new BuildNode(
           container.select(Supervisor.class).get(),
           container.select(FencedLocks.class),
-          container.select(Teller.class).get());
+          container.select(Teller.class).get(),
+          container.select(CallerIdentity.class).get());
       System.out.println("ready");
       for (String order = orders.readLine(); order != null; order = orders.readLine()) {
         System.out.println(node.answer(order.split(" ", -1)));
@@ -162,6 +170,7 @@ public final class BuildNode {
         }
         case "book" -> wallet(order[1]).book();
         case "audits" -> wallet(order[1]).audits();
+        case "safe" -> openSafe(order[1], order[2]);
         case "lock" -> lock(order[1]);
         case "unlock" -> {
           holds.remove(order[1]).close();
@@ -173,6 +182,16 @@ public final class BuildNode {
       return "duplicate";
     } catch (RuntimeException failed) {
       return failed.toString().replace('\n', ' ');
+    }
+  }
+
+  /** Without its key, the previous release refuses to act as a user, as its calls carry none. */
+  private String openSafe(String node, String role) {
+    Safe safe = supervisor.child(Safe.class, "safe@" + node).proxy();
+    try {
+      return caller.callAs("ada", Set.of(role), safe::open);
+    } catch (IllegalStateException withoutUsers) {
+      return safe.open();
     }
   }
 

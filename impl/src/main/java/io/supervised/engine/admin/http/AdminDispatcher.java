@@ -5,6 +5,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.thread.OperatorScope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -112,7 +113,8 @@ final class AdminDispatcher {
   private static Response run(AdminRouteTable.Entry entry, HttpExchange exchange, InputStream body)
       throws IOException {
     try {
-      return entry.route().handle(new Request(entry.parameters(exchange.getRequestURI()), body));
+      Request request = new Request(entry.parameters(exchange.getRequestURI()), body);
+      return OperatorScope.<Response, IOException>run(() -> entry.route().handle(request));
     } catch (RuntimeException failed) {
       return Response.error(status(failed), String.valueOf(failed.getMessage()));
     }
