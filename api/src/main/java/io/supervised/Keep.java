@@ -29,6 +29,10 @@ import java.lang.annotation.Target;
  * references and cycles. A call that leaves any other value in the state fails. The whole state is
  * limited to {@code supervised.state.max-size} (default: 1 MiB).
  *
+ * <p>The deployment fails if a method changes a field of such a bean that is not kept. Declare a
+ * cache as {@code transient}. Injected fields, and those that a life-cycle callback sets, need no
+ * modifier.
+ *
  * <p>Fields are matched by name or {@link FormerNames}, at any depth. A new field keeps its initial
  * value, and the value of a removed field is retained for a rollback. If a saved value does not fit
  * its field, the child does not start and the state is unchanged; see {@link Migration}.

@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>The declaration is not checked. A change that the method makes anyway is saved with the next snapshot, and lost by a crash or rollback
+ * <p>The deployment fails if the method changes a kept field. It cannot see a change that a library makes, which is saved with the next snapshot, and lost by a crash or rollback
  * before that. With {@link Durability#EACH_CALL} the reply still waits until the last snapshot is replicated. An annotation on a method of an
  * interface also applies to the class.
  *

@@ -307,6 +307,7 @@ final class Deployment {
     CodeInspection.Findings found =
         code.inspect(beans.keySet(), units::has, adapter.interceptsSelfInvocation());
     problems.addAll(found.refusals());
+    problems.addAll(code.inspectStates(configured));
 
     types.forEach((type, declared) -> {
       Optional<BeanPolicy> policy = configured.stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
+import io.supervised.AcceptUnsafe;
 import io.supervised.AfterRestore;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
@@ -104,6 +105,7 @@ class InitialUniqueValuesTest {
     }
 
     @ReadOnly
+    @AcceptUnsafe("SUPV08641")
     String aliasOr(String fallback) {
       if (alias == null) {
         alias = fallback;

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 /** What CDI promises of any bean holds for supervised ones. */
 class OrdinaryBeansTest {
 
-  private static final LogBook LOG = new LogBook();
   private static Application application;
 
   @BeforeAll
@@ -49,7 +48,6 @@ class OrdinaryBeansTest {
   @AfterAll
   static void end() {
     application.close();
-    LOG.close();
   }
 
   @Test
@@ -77,15 +75,6 @@ class OrdinaryBeansTest {
     try (ObjectOutputStream out = new ObjectOutputStream(new ByteArrayOutputStream())) {
       out.writeObject(desk.mailer);
     }
-  }
-
-  @Test
-  void a_class_that_uses_a_field_of_a_stub_is_warned_of_at_deployment() {
-    assertThat(LOG.lines())
-        .filteredOn(line -> line.contains("SUPV00108"))
-        .singleElement()
-        .asString()
-        .contains("OrdinaryBeansTest$Visit.", "Mailer.last");
   }
 
   @Supervised
@@ -148,10 +137,6 @@ class OrdinaryBeansTest {
     @Inject
     @SuppressWarnings("serial") // its stub is
     Mailer mailer;
-
-    String last() {
-      return mailer.last;
-    }
   }
 
   @Dependent

@@ -48,7 +48,7 @@ class PendingStagesTest {
     @Keep
     int balance;
 
-    private int reads;
+    private transient int reads;
 
     int add(int amount) {
       return balance += amount;

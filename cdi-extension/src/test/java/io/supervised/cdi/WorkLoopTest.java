@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.AfterRestore;
 import io.supervised.Child;
 import io.supervised.ChildContext;
@@ -71,6 +72,7 @@ class WorkLoopTest {
     abstract void rowCopied();
 
     @Run
+    @AcceptUnsafe("SUPV08642")
     void copy() {
       List<Object> events = eventsOf(self.name());
       events.add(position);

@@ -37,6 +37,7 @@ final class CallGraph {
   private final Map<Class<?>, Map<String, List<MemberUse>>> code = new HashMap<>();
   private final Map<Class<?>, List<Site>> setUp = new HashMap<>();
   private final Map<Executable, List<Executable>> callees = new HashMap<>();
+  private final List<String> unreadable = new ArrayList<>();
 
   // Each unit of work visits all that it can call, so these are asked for many times.
   private final Map<Executable, List<Site>> sites = new HashMap<>();
@@ -138,10 +139,19 @@ final class CallGraph {
   private Map<String, List<MemberUse>> read(Class<?> type) {
     try {
       return application.contains(type) ? MemberUseReader.read(type) : Map.of();
-    } catch (IOException unreadable) {
-      HazardLog.LOG.unchecked(type.getName(), unreadable.toString());
+    } catch (IOException failed) {
+      String message = HazardLog.LOG.unchecked(type.getName(), failed.toString());
+      if (Stream.of(type.getDeclaredConstructors())
+          .noneMatch(each -> Hazards.accepts(each, message))) {
+        unreadable.add(message);
+      }
       return Map.of();
     }
+  }
+
+  /** One message for each class of the application that was needed so far, and could not be read. */
+  List<String> unreadable() {
+    return List.copyOf(unreadable);
   }
 
   /** The class through which a step uses a member; {@code Object} if there is none, or the application lacks it. */

@@ -8,6 +8,7 @@ import io.supervised.cdi.transaction.UnitBeans;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.interceptor.Interceptor;
 import java.lang.reflect.Executable;
@@ -36,7 +37,7 @@ public final class CodeInspection {
   /** Workflows are an optional library. */
   private static final String WORKFLOW_CLASS = "io.supervised.workflow.Workflow";
 
-  private static final String WORKFLOW_METHOD =
+  static final String WORKFLOW_METHOD =
       "run(Lio/supervised/workflow/Steps;Ljava/lang/Object;)Ljava/lang/Object;";
 
   private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
@@ -149,7 +150,21 @@ public final class CodeInspection {
         new IgnoredKeys(graph).of(bean, methodsOf(graph, bean, any -> true)).forEach(refusals::add);
       }
     }
+    refusals.addAll(graph.unreadable());
     return new Findings(List.copyOf(refusals), new CreatedExceptions(graph, sites, supervised));
+  }
+
+  /** The changes of these beans that their states would lack. */
+  public List<String> inspectStates(List<SupervisedBean> beans) {
+    List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
+    CallGraph graph = new CallGraph(classes, ApplicationClasses.of(types));
+    ValueFlow flow = new ValueFlow(graph, List.of());
+    return beans.stream()
+        .filter(bean -> bean.state().isPresent())
+        .flatMap(bean ->
+            new LostChanges(graph, new FieldChanges(graph, flow, bean.type(), types), bean).find())
+        .distinct()
+        .toList();
   }
 
   /** The reasons in the code of these handlers, and in what they call, for which their attempts cannot be ended safely. */

@@ -3,11 +3,10 @@ package io.supervised.cdi.hazard;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
-import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 108, 8600 to 8609, 8734, 8752 and 8753. */
+/** Ids 108, 8600 to 8609, 8640 to 8649, 8734, 8752 and 8753. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface HazardLog extends BasicLogger {
 
@@ -56,13 +55,12 @@ interface HazardLog extends BasicLogger {
               + " a binding and a @Priority above 202 instead, or let the exception pass")
   String caughtUnnoticed(String interceptor, String bean);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 8605,
       value =
-          "Cannot read %s (%s), so its use of stubs and units of work is not checked. Make its class file"
-              + " available as a resource, or compile it for an earlier Java release")
-  void unchecked(String type, String why);
+          "Cannot read %s (%s), so its code cannot be checked. Make its class file available as a resource, or"
+              + " compile it for an earlier Java release. To run it unchecked, add @AcceptUnsafe(\"SUPV08605\") to its constructor")
+  String unchecked(String type, String why);
 
   @Message(
       id = 8606,
@@ -91,6 +89,27 @@ interface HazardLog extends BasicLogger {
           "The handler %s reaches %s, which begins a transaction with a %s from %s. An attempt that is cancelled or timed out could still commit it."
               + " Replace that lookup by a field with @Resource")
   String lookedUpTransaction(String handler, String place, String type, String origin);
+
+  @Message(
+      id = 8640,
+      value =
+          "%s changes the field %s, which is not kept, so a passivation, move or restart would reset it. %s."
+              + " If it is derived or a cache, declare it as 'transient %s'")
+  String notKept(String method, String field, String remedy, String declaration);
+
+  @Message(
+      id = 8641,
+      value =
+          "The @ReadOnly method %s changes the kept field %s in %s, so a crash or the rollback of another call would undo that."
+              + " Remove @ReadOnly. If the changed field is only a cache, make it transient and do not keep it")
+  String changedByReadOnly(String method, String field, String place);
+
+  @Message(
+      id = 8642,
+      value =
+          "The @Run method %s changes the kept field %s and takes no checkpoint, so a crash would discard its progress."
+              + " Call ChildContext.checkpoint() wherever the fields are consistent, or set durability = EVERY")
+  String loopWithoutCheckpoint(String method, String field);
 
   @Message(
       id = 8734,

@@ -244,7 +244,7 @@ class CommittedEventsTest {
 
     UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
 
-    private int attempts;
+    private transient int attempts;
 
     static CountDownLatch newLatch() {
       fired = new CountDownLatch(1);

@@ -3,6 +3,7 @@ package io.supervised.cdi.hazard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.hazard.InspectedBeans.Accepting;
@@ -22,9 +23,13 @@ import io.supervised.cdi.hazard.InspectedBeans.Template;
 import io.supervised.cdi.hazard.InspectedBeans.UsesQuietHelper;
 import io.supervised.cdi.hazard.InspectedBeans.Whole;
 import io.supervised.engine.testing.TestPorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Each method of these beans is named after the way in which it is written. */
@@ -129,5 +134,46 @@ class CodeInspectionTest {
   void an_accepted_finding_hides_no_other() {
     assertThat(hazardsOf(Polite.class, Accepting.class))
         .containsExactly("8603 otherId", "8608 replaced");
+  }
+
+  @Test
+  void a_class_without_a_class_file_is_refused() throws Exception {
+    Class<?> hidden = new WithoutResources().define(Unreadable.class);
+    assertThat(
+            new CodeInspection().inspect(List.of(hidden), any -> false, false).refusals())
+        .singleElement()
+        .asString()
+        .startsWith("SUPV08605");
+    Class<?> accepting = new WithoutResources().define(UnreadableByDesign.class);
+    assertThat(new CodeInspection()
+            .inspect(List.of(accepting), any -> false, false)
+            .refusals())
+        .isEmpty();
+  }
+
+  static class Unreadable {}
+
+  static class UnreadableByDesign {
+    @AcceptUnsafe("SUPV08605")
+    UnreadableByDesign() {}
+  }
+
+  private static final class WithoutResources extends ClassLoader {
+    WithoutResources() {
+      super(CodeInspectionTest.class.getClassLoader());
+    }
+
+    Class<?> define(Class<?> original) throws IOException {
+      try (InputStream file =
+          getParent().getResourceAsStream(original.getName().replace('.', '/') + ".class")) {
+        byte[] bytes = file.readAllBytes();
+        return defineClass(original.getName(), bytes, 0, bytes.length);
+      }
+    }
+
+    @Override
+    public @Nullable URL getResource(String name) {
+      return null;
+    }
   }
 }

@@ -63,7 +63,7 @@ class HeapPressureTest {
     @Keep
     byte[] content = {};
 
-    byte[] cache = {};
+    transient byte[] cache = {};
 
     public void write(int bytes) {
       content = new byte[bytes];

@@ -123,7 +123,7 @@ class FailedRunsTest {
     @Keep
     private int debits;
 
-    private boolean failed;
+    private transient boolean failed;
 
     @Retry(retryOn = IOException.class, jitter = 0)
     public void pay(Call call) throws IOException {

@@ -34,7 +34,7 @@ class OwnStubTest {
     @Keep
     int cents;
 
-    private int runs;
+    private transient int runs;
 
     public void add(int amount) {
       cents += amount;

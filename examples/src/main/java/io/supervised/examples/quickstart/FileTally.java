@@ -38,7 +38,7 @@ public class FileTally {
   private TallySlice read = TallySlice.EMPTY;
 
   /** Not kept, so that each activation reports the result. */
-  private boolean reported;
+  private transient boolean reported;
 
   @PostConstruct
   void begin() {

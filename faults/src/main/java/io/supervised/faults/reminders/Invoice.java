@@ -23,7 +23,7 @@ public class Invoice {
   @Keep
   private boolean overdue;
 
-  private boolean issuedByThisInstance;
+  private transient boolean issuedByThisInstance;
 
   /** Sets the reminder unless it has fired, so that a retry is safe. Returns whether it has fired. */
   public boolean issue(long dueMillis) {

@@ -21,7 +21,7 @@ public class Fund {
   @Keep
   private int balance;
 
-  private int runs;
+  private transient int runs;
 
   public void add(int cents) {
     balance += cents;

@@ -16,7 +16,7 @@ public abstract class Resident {
 
   private final String name;
   private final String module;
-  private boolean ticked;
+  private transient boolean ticked;
 
   @Inject
   ChildContext self;
