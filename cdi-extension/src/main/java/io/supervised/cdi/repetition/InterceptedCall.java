@@ -309,9 +309,6 @@ final class InterceptedCall {
 
     private @Nullable RuntimeException refusal;
 
-    /** Whether it has changed its own state outside a unit. */
-    private boolean changedOwnState;
-
     Run(@Nullable UnitScope unit, RunArguments arguments) {
       this.unit = unit;
       this.arguments = arguments;
@@ -375,10 +372,10 @@ final class InterceptedCall {
     }
 
     private void undo() {
-      changedOwnState = unit == null && savepoint != null && savepoint.hasChanged();
+
       if (unit == null && savepoint != null && savepoint.hasOutsideEffects()) {
         // Its own changes may record the call, so they can be neither repeated nor undone.
-        if (changedOwnState) {
+        if (savepoint.hasChanged()) {
           refuseUnless(
               () -> Hazards.refuse(method, RepetitionLog.LOG.changesKept(name()), failure));
         }
@@ -455,8 +452,6 @@ final class InterceptedCall {
     void checkUndone() {
       if (refusal != null) {
         throw refusal;
-      } else if (undone && changedOwnState) {
-        units.warn(method, RepetitionLog.LOG.changesUndone(name()));
       }
     }
   }

@@ -46,15 +46,8 @@ interface RepetitionLog extends BasicLogger {
       id = 8616,
       value =
           "An interceptor continues after a failed attempt of %s that has changed its own state and made a call without an idempotency key,"
-              + "  so the call fails, and only its own state is rolled back. Add @ReadOnly to the called method if it changes nothing, give that call a key, or add @UnitOfWork")
+              + " so the call fails, and only its own state is rolled back. Add @ReadOnly to the called method if it changes nothing, give that call a key, or add @UnitOfWork")
   String changesKept(String method);
-
-  @Message(
-      id = 8617,
-      value =
-          "An interceptor continues after a failed attempt of %s, whose changes to its own state are undone."
-              + " Catch the exception in the method to keep them, or add @AcceptUnsafe if that is intended")
-  String changesUndone(String method);
 
   @Message(
       id = 8618,

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,6 @@ final class UnitRunner implements Serializable {
 
   @SuppressWarnings("serial") // the container's own beans can be passivated
   private final BeanManager container;
-
-  private final ConcurrentHashMap.KeySetView<String, Boolean> warned =
-      ConcurrentHashMap.newKeySet();
 
   private transient volatile @Nullable ClusterSupervisor supervisor;
   private transient volatile @Nullable KeyedUnits keyedUnits;
@@ -124,13 +120,6 @@ final class UnitRunner implements Serializable {
       streams = found;
     }
     return found;
-  }
-
-  /** Logs a warning once, unless the method accepts it. */
-  void warn(Method method, String message) {
-    if (!Hazards.accepts(method, message) && warned.add(message)) {
-      RepetitionLog.LOG.warn(message);
-    }
   }
 
   private KeyedUnits keyedUnits() {
