@@ -142,6 +142,9 @@ class UnitsWithRowsTest {
     @Inject
     ChildContext self;
 
+    @Inject
+    Payments payments;
+
     @Keep
     int cents;
 
@@ -156,6 +159,23 @@ class UnitsWithRowsTest {
     int add(int more) {
       cents += more;
       return cents;
+    }
+
+    void save(boolean conflict) throws SQLException {
+      cents++;
+      payments.save(self.id(), false);
+      if (conflict) {
+        conflictOnce(self.id());
+      }
+    }
+
+    void count() throws SQLException {
+      cents++;
+      payments.count();
+    }
+
+    void forward(String to) throws SQLException {
+      wallets.get(to).save(false);
     }
 
     @Transactional
@@ -207,6 +227,17 @@ class UnitsWithRowsTest {
       payments.count();
       payments.save(id, conflictInTransaction);
       wallet(id).add(1);
+      conflictOnce(id);
+    }
+
+    @UnitOfWork
+    void payInParticipant(String id) throws SQLException {
+      switch (id) {
+        case "voted" -> wallet(id).save(false);
+        case "refused" -> wallet(id).save(true);
+        case "forwarded" -> wallet("counted").forward(id);
+        default -> wallet(id).count();
+      }
       conflictOnce(id);
     }
 
@@ -371,6 +402,24 @@ class UnitsWithRowsTest {
     }
     assertThat(List.of(wallet("saved").add(0), wallet("undone").add(0))).containsExactly(0, 1);
     assertThat(Stream.of("saved", "undone")).allMatch(node.entities(Wallet.class)::delete);
+  }
+
+  @Test
+  void a_transaction_of_a_participant_is_not_repeated_either() throws Exception {
+    Bank bank = application.get(Bank.class);
+    for (String id : List.of("voted", "refused", "forwarded")) {
+      assertThat(catchThrowable(() -> bank.payInParticipant(id)))
+          .isInstanceOf(UnitAbortedException.class)
+          .hasMessageContaining("has committed a JTA transaction");
+      assertThat(ROWS.execute("SELECT COUNT(*) FROM payment WHERE invoice = ?", id))
+          .isOne();
+      assertThat(wallet(id).add(0)).isZero();
+    }
+    bank.payInParticipant("counted");
+
+    assertThat(wallet("counted").add(0)).isOne();
+    assertThat(Stream.of("voted", "refused", "forwarded", "counted"))
+        .allMatch(node.entities(Wallet.class)::delete);
   }
 
   /** Runs a transfer whose participant can no longer start once it has voted. */

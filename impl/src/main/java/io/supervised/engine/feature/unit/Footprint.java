@@ -34,7 +34,9 @@ final class Footprint {
     /** A {@code read} has answered without a lock. */
     SAW_STATE,
     /** An {@code ifExists} has answered without a lock. */
-    SAW_EXISTENCE
+    SAW_EXISTENCE,
+    /** A JTA transaction has committed within the call, so the unit must not run again. Needs format level 9. */
+    TRANSACTED
   }
 
   /** One fact; {@code key} is the digest of an idempotency key, the value and version of an answer, or empty. */

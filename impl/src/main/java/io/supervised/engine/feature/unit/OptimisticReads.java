@@ -175,4 +175,8 @@ final class OptimisticReads {
       }
     }
   }
+
+  NodeUnits node() {
+    return node;
+  }
 }

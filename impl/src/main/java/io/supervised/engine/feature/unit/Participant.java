@@ -167,6 +167,8 @@ final class Participant {
       // The failure carries no vote, so only this entity knows whom it has called.
       node.abort(joined.id(), scope.entities());
       var _ = end(false);
+      scope.checkRepeatableAfter(
+          failed instanceof InvocationTargetException ? requireNonNull(failed.getCause()) : failed);
       throw failed;
     } finally {
       running.set(null);

@@ -37,16 +37,6 @@ final class RepetitionRule {
     }
   }
 
-  /** If the transaction of this thread commits, no rollback of the unit removes its rows, so the unit runs once. */
-  void watchTransaction() {
-    node.transaction()
-        .ifPresent(open -> open.attachment(this, () -> committed -> {
-          if (committed) {
-            runOnce(UnitLog.LOG.committedTransaction());
-          }
-        }));
-  }
-
   boolean runsOnce() {
     return once != null;
   }
@@ -71,12 +61,15 @@ final class RepetitionRule {
    * @throws UnitAbortedException if the failure would make the node or the caller repeat a unit that must not run again
    */
   void checkAfter(Throwable failure) {
-    boolean conflict = failure instanceof UnitConflictException;
-    if (conflict || Refusals.advisesRetry(failure)) {
+    if (causesRepetition(failure)) {
       String obstacle = Optional.ofNullable(once).or(changedArgument).orElse(null);
       if (obstacle != null) {
         throw UnitLog.aborted(method, obstacle, failure);
       }
     }
+  }
+
+  static boolean causesRepetition(Throwable failure) {
+    return failure instanceof UnitConflictException || Refusals.advisesRetry(failure);
   }
 }

@@ -70,6 +70,9 @@ public final class UnitScope {
   /** Whether the call of a participant has said that its unit runs once. */
   private boolean joinedWaiting;
 
+  /** Whether a transaction has committed within this method or its calls. */
+  private volatile boolean transacted;
+
   private UnitId id;
   private @Nullable Throwable failure;
 
@@ -145,11 +148,36 @@ public final class UnitScope {
     }
   }
 
-  /** Reports that this thread may have begun a JTA transaction, if the running task is the method that has begun a unit. */
+  /** Reports that this thread may have begun a JTA transaction, if the running task is a method in a unit. */
   public static void transactionBegan() {
     UnitScope scope = current();
-    if (scope != null && scope.rule != null) {
-      scope.rule.watchTransaction();
+    if (scope != null) {
+      scope
+          .reads
+          .node()
+          .transaction()
+          .ifPresent(open -> open.attachment(scope, () -> committed -> {
+            if (committed) {
+              scope.transactionCommitted();
+            }
+          }));
+    }
+  }
+
+  /** No rollback of the unit removes the rows of a transaction within it, so the unit runs once. */
+  private void transactionCommitted() {
+    transacted = true;
+    if (rule != null) {
+      rule.runOnce(UnitLog.LOG.committedTransaction());
+    } else if (reads.node().formats().allows(JoinedCall.WAITING_LEVEL)) {
+      footprint.add(Footprint.Kind.TRANSACTED, "");
+    }
+  }
+
+  /** Throws in place of a participant's failure that would repeat a transaction, because a failure carries no vote. */
+  void checkRepeatableAfter(Throwable failure) {
+    if (transacted && RepetitionRule.causesRepetition(failure)) {
+      throw UnitLog.aborted(method(), UnitLog.LOG.committedTransaction(), failure);
     }
   }
 
@@ -477,6 +505,9 @@ public final class UnitScope {
   synchronized @Nullable Object count(Vote vote) {
     if (vote.changed()) {
       changingCalls++;
+    }
+    if (vote.notes().stream().anyMatch(note -> note.kind() == Footprint.Kind.TRANSACTED)) {
+      transactionCommitted();
     }
     changed(vote.values());
     footprint.addAll(vote.notes(), runningEntity);
