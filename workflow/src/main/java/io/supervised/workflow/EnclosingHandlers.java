@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 
 /**
  * Examines the exception handlers around the operation that this thread has reached, for the mistakes that the deployment
- * could not prove. Its findings stop a run or cause a warning, and never make a step run.
+ * could not prove. Its findings stop a run, and never make a step run.
  */
 final class EnclosingHandlers {
 
   private static final Set<Class<?>> LIBRARY =
       Set.of(EnclosingHandlers.class, Replay.class, Steps.class);
+
+  private static final String STEPS = "io/supervised/workflow/Steps.";
 
   /** The types through which a call usually reaches a step. */
   private static final Pattern CARRIER =
@@ -65,29 +67,51 @@ final class EnclosingHandlers {
         .map(EnclosingHandlers::describe);
   }
 
-  /** The place whose handler of {@link WorkflowFailure} seems to have steps, which an error would pass or cut off. */
-  Optional<String> skippedCatch(ClassLoader loader) {
-    return find((handler, calls) -> handler.catches(WorkflowFailure.class)
-        && calls.stream()
-            .anyMatch(
-                call -> handler.guarded().contains(call) || handler.calls().contains(call))
-        && handler.calls().stream().anyMatch(call -> mayReachStep(call, loader)));
+  /**
+   * The place whose handler of {@link WorkflowFailure} has a step for its effect alone, and then ends the run. An error would
+   * pass that step or cut it off. A handler that uses the result of its step, or after which the run goes on, is an
+   * alternative.
+   */
+  Optional<String> skippedUndo(ClassLoader loader) {
+    return frames.stream()
+        .filter(frame -> has(
+            frame,
+            (handler, calls) -> handler.catches(WorkflowFailure.class)
+                && (isRun(frame) ? handler.beforeExit() : handler.beforeThrow())
+                    .stream()
+                        .filter(undo -> undo.discarded() && mayReachStep(undo, loader))
+                        .anyMatch(undo -> calls.stream()
+                            .anyMatch(
+                                call -> call.equals(undo) || handler.guarded().contains(call)))))
+        .filter(frame -> !Acceptance.SKIPPED_UNDO.isIn(frame))
+        .findFirst()
+        .map(EnclosingHandlers::describe);
+  }
+
+  private static boolean isRun(StackFrame frame) {
+    return Workflow.class.isAssignableFrom(frame.getDeclaringClass())
+        && frame.getMethodName().equals("run");
   }
 
   private Optional<String> find(BiPredicate<ExceptionHandler, List<Call>> test) {
-    for (StackFrame frame : frames) {
-      OfMethod method = METHODS
-          .get(frame.getDeclaringClass())
-          .orElse(Map.of())
-          .get(frame.getMethodName() + frame.getDescriptor());
-      List<Call> calls = method == null ? List.of() : candidatesFor(frame, method);
-      if (method != null
-          && !calls.isEmpty()
-          && method.handlers().stream().anyMatch(handler -> test.test(handler, calls))) {
-        return Optional.of(describe(frame));
-      }
+    return frames.stream()
+        .filter(frame -> has(frame, test))
+        .findFirst()
+        .map(EnclosingHandlers::describe);
+  }
+
+  /** Tests each handler of a frame's method, with the calls that the frame may be making. */
+  private static boolean has(StackFrame frame, BiPredicate<ExceptionHandler, List<Call>> test) {
+    OfMethod method = METHODS
+        .get(frame.getDeclaringClass())
+        .orElse(Map.of())
+        .get(frame.getMethodName() + frame.getDescriptor());
+    if (method == null) {
+      return false;
     }
-    return Optional.empty();
+    List<Call> calls = candidatesFor(frame, method);
+    return !calls.isEmpty()
+        && method.handlers().stream().anyMatch(handler -> test.test(handler, calls));
   }
 
   /** A coverage tool shifts the positions, but not the lines. */
@@ -108,6 +132,9 @@ final class EnclosingHandlers {
   }
 
   private static boolean mayReachStep(Call call, ClassLoader loader) {
+    if (call.target().startsWith(STEPS)) {
+      return call.target().matches(STEPS + "(call|run|unit)\\(.*");
+    }
     try {
       String owner = call.target().substring(0, call.target().indexOf('.')).replace('/', '.');
       Stream<String> fields = Values.fieldsOf(Class.forName(owner, false, loader)).stream()

@@ -3,6 +3,7 @@ package io.supervised.workflow;
 import io.supervised.SerializationException;
 import io.supervised.spi.Failures;
 import io.supervised.spi.ValueCodec;
+import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.History.State;
 import io.supervised.workflow.Protocol.RunCommand;
 import io.supervised.workflow.Protocol.RunRequest;
@@ -87,6 +88,12 @@ final class Journal {
     if (pending != null && !pending.premature) {
       pending.end(outcome, now);
     }
+  }
+
+  boolean hasFinishedStep() {
+    return operations.stream()
+        .anyMatch(
+            each -> each.state == State.DONE && (each.kind == Kind.CALL || each.kind == Kind.UNIT));
   }
 
   String keyOf(Operation step) {

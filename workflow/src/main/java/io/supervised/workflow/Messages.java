@@ -7,9 +7,7 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The exceptions and log messages of workflows. */
@@ -19,7 +17,6 @@ final class Messages {
       "SUPV08700: The workflow is leaving its method, which is no failure. Do not catch this error";
 
   private static final Logger LOG = System.getLogger("io.supervised.workflow");
-  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
   private Messages() {}
 
@@ -148,9 +145,24 @@ final class Messages {
         cause);
   }
 
-  static StuckException discardedFuture(Operation step, String method) {
-    return mistake("SUPV08725: The body of " + step + " discards the future of " + method
-        + "(), whose failure would be lost. Wait for it, as with join(), and resume the run");
+  static StuckException discardedFuture(Operation step, String call) {
+    return mistake("SUPV08725: The body of " + step + " discards the future of " + call
+        + ", whose failure would be lost. Wait for it, as with join(), and resume the run."
+        + " If its outcome does not matter, put @AcceptUnsafe(\"SUPV08725\") on that method");
+  }
+
+  static StuckException unreadableClass(String type) {
+    return mistake("SUPV08736: Cannot read " + type
+        + ", so the futures and result types of its steps cannot be checked. Make its class file available as a resource,"
+        + " or put @AcceptUnsafe(\"SUPV08736\") on the workflow's method run, and resume the run");
+  }
+
+  static StuckException skippedUndo(String place) {
+    return mistake(
+        "SUPV08746: The run has finished steps and no compensation, and its cancellation would skip the steps"
+            + " in the handler of WorkflowFailure around " + place
+            + ". If they undo earlier steps, register them with steps.onFailure(...) instead, and keep their names."
+            + " Otherwise put @AcceptUnsafe(\"SUPV08746\") on that method. Then resume the run");
   }
 
   /** It is a mismatch if earlier code has passed that point. */
@@ -302,43 +314,11 @@ final class Messages {
         refusal);
   }
 
-  static void logSkippedCatch(String place) {
-    warnOnce(
-        "SUPV08746: A cancellation has skipped steps in a handler of WorkflowFailure around "
-            + place
-            + ". If they undo earlier steps, register them with onFailure, which also runs after a cancellation");
-  }
-
   static void logSignalDropped(String run, String signal) {
     LOG.log(
         Level.WARNING,
         "SUPV08745: The cancelled or ended run '" + run + "' has dropped a signal '" + signal
             + "', for which it had no room within supervised.state.max-size. Check whether that signal needs a compensation");
-  }
-
-  static void logCaughtSuspension(Class<?> workflow) {
-    warnOnce(
-        "SUPV08732: The workflow " + workflow.getName()
-            + " has caught the error that suspends it, so its handler runs although nothing has failed."
-            + " Catch WorkflowFailure instead of Throwable or Error, and let no finally block return or throw");
-  }
-
-  static void logVaryingOrder(Class<?> value, Class<?> table) {
-    warnOnce(
-        "SUPV08735: A recorded " + value.getTypeName() + " has a " + table.getName()
-            + " whose order can differ between nodes. Sort it before a loop with steps, or use a linked set or map");
-  }
-
-  static void logUnchecked(Class<?> type, Exception cause) {
-    warnOnce(
-        "SUPV08736: Cannot read " + type.getName() + " (" + cause
-            + "), so its futures and result types are not checked. Make its class file available as a resource");
-  }
-
-  private static void warnOnce(String message) {
-    if (WARNED.add(message)) {
-      LOG.log(Level.WARNING, message);
-    }
   }
 
   static NotExecutedException interrupted(Operation step) {

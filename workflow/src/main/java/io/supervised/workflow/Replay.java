@@ -12,6 +12,7 @@ import io.supervised.workflow.History.State;
 import io.supervised.workflow.Protocol.RunMail;
 import io.supervised.workflow.Protocol.RunRecipient;
 import io.supervised.workflow.Protocol.SentSignal;
+import io.supervised.workflow.StepCaptures.Changes;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -41,9 +42,6 @@ final class Replay implements Steps {
     @Nullable
     Object run(Steps steps, @Nullable Object input);
   }
-
-  /** The captured objects that a step has changed. */
-  record Changes(Operation step, List<Object> objects) {}
 
   /** Code that runs after the method: a compensation, or a clean-up, which also follows a result. */
   private record Epilogue(Runnable code, boolean isCompensation) {}
@@ -106,7 +104,6 @@ final class Replay implements Steps {
   boolean foundMovedOperations;
 
   boolean attempted;
-  boolean suspensionCaught;
 
   /** The changes are those that the previous replay has found. */
   Replay(
@@ -219,7 +216,7 @@ final class Replay implements Steps {
       thrown = any;
     }
     if (suspended || fault != null) {
-      suspensionCaught |= fault == null && !(thrown instanceof Suspension);
+
       throw suspend();
     }
     return thrown;
@@ -290,23 +287,37 @@ final class Replay implements Steps {
     if (step.state == State.DONE && step.withoutResult) {
       throw stop(Messages.noResult(step));
     }
+    checkCode(step, requireNonNull(body, "body"));
     step.withoutResult = false;
-    return outcomeOf(step, requireNonNull(retry, "retry"), requireNonNull(body, "body"), body);
+    return outcomeOf(step, requireNonNull(retry, "retry"), body, body);
   }
 
   @Override
   public void run(String name, Retry retry, VoidStep body) {
     requireNonNull(body, "body");
     Operation step = reach(Kind.CALL, name, Duration.ZERO, null);
-    String discarded = step.state == State.PENDING ? StepSite.of(body).discarded() : null;
-    if (discarded != null) {
-      throw stop(Messages.discardedFuture(step, discarded));
-    }
+    checkCode(step, body);
     step.withoutResult |= step.state == State.PENDING;
     this.<@Nullable Void>outcomeOf(step, requireNonNull(retry, "retry"), body, key -> {
       body.run(key);
       return null;
     });
+  }
+
+  /** Stops the run before a step that would count as done although a future of it can still fail. */
+  private void checkCode(Operation step, Object body) {
+    String discarded = step.state == State.PENDING ? siteOf(body).discarded() : null;
+    if (discarded != null && !Acceptance.DISCARDED_FUTURE.isIn(captures.workflowClass())) {
+      throw stop(Messages.discardedFuture(step, discarded));
+    }
+  }
+
+  private StepSite siteOf(Object body) {
+    StepSite site = StepSite.of(body);
+    if (site.unreadable() != null && !Acceptance.UNREADABLE_CLASS.isIn(captures.workflowClass())) {
+      throw stop(Messages.unreadableClass(site.unreadable()));
+    }
+    return site;
   }
 
   @Override
@@ -333,18 +344,18 @@ final class Replay implements Steps {
     return (T) values.load(
         step,
         step.value,
-        step.value instanceof byte[] ? StepSite.of(lambda).result() : ExpectedType.ANY);
+        step.value instanceof byte[] ? siteOf(lambda).result() : ExpectedType.ANY);
   }
 
   private void attempt(Operation step, Retry retry, Step<?> body) {
-    Supplier<List<Object>> changed = captures.watch(body);
+    Supplier<Changes> changed = captures.watch(step, body);
     attempted = true;
     running = step;
     Throwable thrown = invoke(() -> runBody(step, retry, body));
     if (thrown != null) {
       throw stop(Messages.unexpected(thrown, false));
     }
-    changes = new Changes(step, changed.get());
+    changes = changed.get();
   }
 
   private void runBody(Operation step, Retry retry, Step<?> body) {
@@ -390,15 +401,14 @@ final class Replay implements Steps {
     }
   }
 
-  /** An object that this replay has captured too is shared, and has not lost its change. */
   private void checkChanges(Operation step, Step<?> body) {
     if (changes != null && changes.step() == step) {
-      for (Object changed : changes.objects()) {
-        lostChange |= !captures.contains(body, changed);
-        if (lostChange && !journal.isCancelling()) {
-          throw stop(Messages.changedCapture(step, changed.getClass()));
+      captures.lost(changes, body).ifPresent(type -> {
+        lostChange = true;
+        if (!journal.isCancelling()) {
+          throw stop(Messages.changedCapture(step, type));
         }
-      }
+      });
     }
   }
 
@@ -589,8 +599,7 @@ final class Replay implements Steps {
       handlers
           .unwinding()
           .or(() -> cancelled ? handlers.unreadableCaller() : Optional.empty())
-          .ifPresentOrElse(
-              place -> fault = Messages.stepInCleanUp(name, place), () -> suspensionCaught = true);
+          .ifPresent(place -> fault = Messages.stepInCleanUp(name, place));
     }
     continueOrSuspend();
     if (running != null) {
@@ -639,9 +648,14 @@ final class Replay implements Steps {
       if (cleanUp.isPresent()) {
         return stop(Messages.stepInCleanUp(name, cleanUp.get()));
       }
-      handlers
-          .skippedCatch(captures.workflowClass().getClassLoader())
-          .ifPresent(Messages::logSkippedCatch);
+      Optional<String> undo = hasCompensation()
+              || !journal.hasFinishedStep()
+              || Acceptance.SKIPPED_UNDO.isIn(captures.workflowClass())
+          ? Optional.empty()
+          : handlers.skippedUndo(captures.workflowClass().getClassLoader());
+      if (undo.isPresent()) {
+        return stop(Messages.skippedUndo(undo.get()));
+      }
     }
     return cancel();
   }

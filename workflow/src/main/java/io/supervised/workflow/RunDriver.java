@@ -242,7 +242,7 @@ final class RunDriver {
   }
 
   private Replay replay(
-      String id, Journal journal, @Nullable Operation due, Replay.@Nullable Changes changes) {
+      String id, Journal journal, @Nullable Operation due, StepCaptures.@Nullable Changes changes) {
     Function<Field, Optional<Object>> form =
         field -> values.formOf(Values.valueOf(field, instance));
     List<Field> fields = WorkflowRules.dataFields(activation.beanClass());
@@ -267,9 +267,6 @@ final class RunDriver {
           .findFirst()
           .map(Messages::changedField)
           .orElse(null);
-    }
-    if (replay.suspensionCaught) {
-      Messages.logCaughtSuspension(activation.beanClass());
     }
     if (replay.fault != null && replay.overruledCancellation) {
       journal.recordCancellation(now()); // a run that cannot complete can still be cancelled

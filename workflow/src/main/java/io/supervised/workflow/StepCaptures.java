@@ -1,26 +1,33 @@
 package io.supervised.workflow;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.io.Writer;
 import java.lang.reflect.Proxy;
 import java.nio.Buffer;
+import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.StringJoiner;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the serialized values that the body of a step has captured, because a replay would lose a change of them.
- * Lambdas, the workflow's own classes, and containers that cannot be serialized are compared part by part. Beans, and the
- * services and resources of libraries, are ignored.
+ * Lambdas, the workflow's own classes, and containers that cannot be serialized are compared part by part. Beans, the
+ * services and resources of libraries, and transient fields, which declare a cache, are ignored.
  */
 record StepCaptures(Values values, Class<?> workflowClass) {
 
@@ -38,7 +45,7 @@ record StepCaptures(Values values, Class<?> workflowClass) {
   };
 
   /** A captured object, and the outermost container around it, which stands for it in a report. */
-  private record Capture(Object object, @Nullable Object container) {
+  record Capture(Object object, @Nullable Object container) {
     Object outermost() {
       return container == null ? object : container;
     }
@@ -58,19 +65,36 @@ record StepCaptures(Values values, Class<?> workflowClass) {
     }
   }
 
-  private record Reading(Capture capture, Object form) {}
+  record Reading(Capture capture, Object form) {}
+
+  /** The captured objects that a step has changed, with the forms that they had before. */
+  record Changes(Operation step, List<Reading> objects) {}
 
   /** Remembers what a body has captured. The result lists the objects that have changed since. */
-  Supplier<List<Object>> watch(Object body) {
+  Supplier<Changes> watch(Operation step, Object body) {
     IdentityHashMap<Object, Reading> before = read(body);
-    return () -> before.values().stream()
-        .filter(reading -> !reading.form.equals(formOf(reading.capture.object)))
-        .map(reading -> reading.capture.outermost())
-        .toList();
+    return () -> new Changes(
+        step,
+        before.values().stream()
+            .filter(reading -> !reading.form.equals(formOf(reading.capture.object)))
+            .toList());
   }
 
-  boolean contains(Object body, Object object) {
-    return read(body).containsKey(object);
+  /**
+   * The class of an object whose change the same body of a later replay lacks. An object that both have captured is shared,
+   * and has kept its change. A generator loses nothing unless it repeats its numbers, which takes a fixed seed.
+   */
+  Optional<Class<?>> lost(Changes changes, Object body) {
+    if (changes.objects.isEmpty() || Acceptance.CHANGED_CAPTURE.isIn(workflowClass)) {
+      return Optional.empty();
+    }
+    IdentityHashMap<Object, Reading> again = read(body);
+    return changes.objects.stream()
+        .filter(changed -> !again.containsKey(changed.capture.outermost()))
+        .filter(changed -> !(changed.capture.object instanceof Random)
+            || again.values().stream().anyMatch(each -> each.form.equals(changed.form)))
+        .findFirst()
+        .map(changed -> changed.capture.outermost().getClass());
   }
 
   private IdentityHashMap<Object, Reading> read(Object body) {
@@ -114,9 +138,35 @@ record StepCaptures(Values values, Class<?> workflowClass) {
       parts.add(holder.get());
     } else if (showsContentAsText(object)) {
       parts.add(object.toString());
+    } else {
+      progressOf(object).ifPresent(parts::add);
     }
     parts.replaceAll(part -> part == null || isConstant(part) ? part : new Reference(part));
     return parts;
+  }
+
+  /** The state of the JDK's generators, digests and futures, as a constant. */
+  private static Optional<Object> progressOf(Object object) {
+    try {
+      return Optional.ofNullable(
+          switch (object) {
+            case Future<?> future
+            when future.getClass().getClassLoader() == null -> future.isDone();
+            case Checksum sum -> sum.getValue();
+            case MessageDigest digest -> Arrays.toString(((MessageDigest) digest.clone()).digest());
+            case Random random
+            when random.getClass() == Random.class -> {
+              ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+              try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+                out.writeObject(random);
+              }
+              yield Arrays.toString(bytes.toByteArray());
+            }
+            default -> null;
+          });
+    } catch (CloneNotSupportedException | IOException hidden) {
+      return Optional.empty();
+    }
   }
 
   private static boolean showsContentAsText(Object object) {

@@ -1,29 +1,30 @@
 package io.supervised.workflow;
 
+import io.supervised.engine.base.stub.DiscardedFutures;
 import io.supervised.engine.base.stub.LambdaCall;
 import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the compiler knew of a step whose body is a lambda or method reference, written in the call to {@link Steps}.
+ * What the compiler knew of a step whose body is an object of a class, or a lambda or method reference that is written in
+ * the call to {@link Steps}.
  *
  * @param result the type of the local variable that gets the result
- * @param discarded the method with which the body ends, if that returns a future
+ * @param discarded the first call whose future the body discards, and its place, unless its method accepts that
+ * @param unreadable the class whose file could not be read and the cause, unless the step's method accepts that
  */
-record StepSite(ExpectedType result, @Nullable String discarded) {
+record StepSite(
+    ExpectedType result,
+    @Nullable String discarded,
+    @Nullable String unreadable) {
 
-  private static final StepSite UNKNOWN = new StepSite(ExpectedType.ANY, null);
+  private static final StepSite UNKNOWN = new StepSite(ExpectedType.ANY, null, null);
   private static final Set<Class<?>> LIBRARY = Set.of(StepSite.class, Replay.class, Steps.class);
-  private static final Set<String> FUTURES = Set.of(
-      "java.util.concurrent.Future",
-      "java.util.concurrent.CompletionStage",
-      "java.util.concurrent.Flow$Publisher",
-      "org.reactivestreams.Publisher",
-      "io.smallrye.mutiny.Uni");
 
   /** Each lambda expression has a class of its own. */
   private static final ClassValue<AtomicReference<StepSite>> BY_BODY = new ClassValue<>() {
@@ -38,41 +39,43 @@ record StepSite(ExpectedType result, @Nullable String discarded) {
     AtomicReference<StepSite> known = BY_BODY.get(body.getClass());
     StepSite site = known.get();
     if (site == null) {
-      site = read(StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-          .walk(frames -> frames
-              .filter(frame -> !LIBRARY.contains(frame.getDeclaringClass()))
-              .findFirst())
-          .orElseThrow());
+      site = read(
+          StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+              .walk(frames -> frames
+                  .filter(frame -> !LIBRARY.contains(frame.getDeclaringClass()))
+                  .findFirst())
+              .orElseThrow(),
+          body.getClass());
       known.set(site);
     }
     return site;
   }
 
-  private static StepSite read(StackFrame caller) {
-    Class<?> owner = caller.getDeclaringClass();
+  private static StepSite read(StackFrame caller, Class<?> body) {
+    Class<?> owner =
+        body.isSynthetic() || Proxy.isProxyClass(body) ? caller.getDeclaringClass() : body;
     try {
-      return LambdaCall.at(caller, "io/supervised/workflow/Steps\\.(call|run|unit)\\(.*")
-          .map(call -> new StepSite(
-              call.resultType()
+      Optional<LambdaCall> call = owner == body
+          ? Optional.of(new LambdaCall(Optional.empty(), DiscardedFutures.inMethods(body, "run")))
+          : LambdaCall.at(caller, "io/supervised/workflow/Steps\\.(call|run|unit)\\(.*");
+      return call.map(found -> new StepSite(
+              found
+                  .resultType()
                   .map(type -> ExpectedType.parse(type, owner))
                   .orElse(ExpectedType.ANY),
-              call.lastCall()
-                  .filter(last ->
-                      isFuture(ExpectedType.parse(last.substring(last.indexOf(')') + 1), owner)
-                          .raw()))
-                  .map(last -> last.substring(0, last.indexOf('(')))
-                  .orElse(null)))
+              found.discarded().stream()
+                  .filter(each ->
+                      !Acceptance.DISCARDED_FUTURE.isIn(owner, each.place().getMethodName())
+                          && !Acceptance.DISCARDED_FUTURE.isIn(caller))
+                  .map(each -> each.called() + "() at " + each.place())
+                  .findFirst()
+                  .orElse(null),
+              null))
           .orElse(UNKNOWN);
     } catch (IOException unreadable) {
-      Messages.logUnchecked(owner, unreadable);
-      return UNKNOWN;
+      return Acceptance.UNREADABLE_CLASS.isIn(caller)
+          ? UNKNOWN
+          : new StepSite(ExpectedType.ANY, null, owner.getName() + " (" + unreadable + ")");
     }
-  }
-
-  private static boolean isFuture(@Nullable Class<?> type) {
-    return type != null
-        && (FUTURES.contains(type.getName())
-            || isFuture(type.getSuperclass())
-            || Stream.of(type.getInterfaces()).anyMatch(StepSite::isFuture));
   }
 }

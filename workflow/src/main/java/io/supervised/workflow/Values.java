@@ -64,12 +64,12 @@ record Values(ValueCodec codec, Failures failures) {
       return encoded;
     }
     byte[] ordered = inFixedOrder(encoded, originals);
-    allPartsOf(codec.decode(ordered)).stream().filter(IterationOrder::varies).forEach(table -> {
-      IterationOrder.keyWithoutHashCode(table).ifPresent(key -> {
-        throw Messages.unstableOrder(table.getClass(), key.getClass());
-      });
-      Messages.logVaryingOrder(value.getClass(), table.getClass());
-    });
+    // The deployment refuses a loop with steps over a table whose owner keeps it shuffled.
+    allPartsOf(codec.decode(ordered)).stream()
+        .filter(IterationOrder::varies)
+        .forEach(table -> IterationOrder.keyWithoutHashCode(table).ifPresent(key -> {
+          throw Messages.unstableOrder(table.getClass(), key.getClass());
+        }));
     return ordered;
   }
 
@@ -81,7 +81,7 @@ record Values(ValueCodec codec, Failures failures) {
           ? encoded
           : codec.encode(fixed);
     } catch (ReflectiveOperationException | RuntimeException | StackOverflowError refused) {
-      return encoded; // the caller reports its tables
+      return encoded; // the caller checks its tables
     }
   }
 

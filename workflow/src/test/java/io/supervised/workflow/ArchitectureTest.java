@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.supervised.engine.base.stub.DiscardedFutures;
 import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.LambdaCall;
 import io.supervised.engine.testing.MessageTextRule;
@@ -28,7 +29,7 @@ class ArchitectureTest {
               "java..",
               "jakarta..",
               "org.jspecify..")
-          .or(belongToAnyOf(ExceptionHandler.class, LambdaCall.class)));
+          .or(belongToAnyOf(ExceptionHandler.class, LambdaCall.class, DiscardedFutures.class)));
 
   @ArchTest
   static final ArchRule two_files_use_the_inspection = noClasses()

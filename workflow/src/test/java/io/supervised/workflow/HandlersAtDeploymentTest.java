@@ -21,13 +21,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The steps in exception handlers that fail a deployment, and the right programs that resemble them. */
 @Tag("proves:workflow-cancellation")
-@Isolated // it sets a system property
 class HandlersAtDeploymentTest {
 
   abstract static class Base extends Workflow<String, String> {
@@ -211,7 +209,105 @@ class HandlersAtDeploymentTest {
     }
   }
 
+  interface CaughtWaits {
+    class Alerting extends Base {
+      @Override
+      void act(Steps steps) {
+        try {
+          steps.sleep("payment", Duration.ofDays(1));
+        } catch (Throwable any) {
+          System.err.println(any);
+          metrics.run();
+        }
+      }
+    }
+
+    class AlertingInHelper extends Base {
+      @Override
+      void act(Steps steps) {
+        try {
+          step(steps, "work");
+        } catch (Throwable any) {
+          alert(any);
+          throw any;
+        }
+      }
+
+      private void alert(Throwable failure) {
+        System.err.println(failure);
+        metrics.run();
+      }
+    }
+
+    class Spinning extends Base {
+      @Override
+      void act(Steps steps) {
+        for (int round = 0; ; round++) {
+          try {
+            step(steps, "work " + round);
+            return;
+          } catch (Throwable any) {
+            System.err.println(any.getMessage());
+          }
+        }
+      }
+    }
+  }
+
   interface RightPrograms {
+    class PassingErrorsOn extends Base {
+      @Override
+      void act(Steps steps) {
+        try {
+          step(steps, "tested");
+        } catch (Throwable any) {
+          if (any instanceof Error error) {
+            throw error;
+          }
+          metrics.run();
+        }
+        for (int round = 0; ; round++) {
+          try {
+            step(steps, "passed " + round);
+            return;
+          } catch (Throwable any) {
+            throwIfFatal(any);
+            metrics.run();
+          }
+        }
+      }
+
+      private static void throwIfFatal(Throwable any) {
+        if (any instanceof Error error) {
+          throw error;
+        }
+      }
+    }
+
+    class CollectingFailures extends Base {
+      @Override
+      void act(Steps steps) {
+        List<Throwable> failures = new ArrayList<>();
+        for (String item : List.of("a", "b")) {
+          try {
+            step(steps, item);
+          } catch (Throwable any) {
+            failures.add(any);
+            System.err.println(failures);
+          }
+        }
+        while (true) {
+          try {
+            step(steps, "work " + failures.size());
+            return;
+          } catch (Throwable any) {
+            failures.add(any);
+            steps.sleep("pause " + failures.size(), Duration.ofDays(1));
+          }
+        }
+      }
+    }
+
     class Overriding extends Template {
       @Override
       void after(Steps steps) {
@@ -386,6 +482,10 @@ class HandlersAtDeploymentTest {
     return Undos.class.getDeclaredClasses();
   }
 
+  static Class<?>[] caughtWaits() {
+    return CaughtWaits.class.getDeclaredClasses();
+  }
+
   static Class<?>[] rightPrograms() {
     return RightPrograms.class.getDeclaredClasses();
   }
@@ -403,6 +503,12 @@ class HandlersAtDeploymentTest {
         .singleElement()
         .asString()
         .contains("SUPV08753", workflow.getName() + ".act()", "onFailure");
+  }
+
+  @ParameterizedTest
+  @MethodSource("caughtWaits")
+  void a_handler_that_acts_on_a_wait_is_refused(Class<?> workflow) {
+    assertThat(findingsOf(workflow)).singleElement().asString().startsWith("SUPV08732");
   }
 
   @ParameterizedTest

@@ -5,18 +5,15 @@ import static io.supervised.workflow.WorkflowStatus.COMPLETED;
 import static io.supervised.workflow.WorkflowStatus.STUCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.LogCapture;
+import io.supervised.AcceptUnsafe;
 import io.supervised.workflow.Protocol.RunCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
-/** The steps in exception handlers that no deployment has seen. Each place is reported once, so each test has its own. */
-@Isolated // another test silences the logger
+/** The steps in exception handlers that no deployment has seen. */
 @Tag("proves:workflow-cancellation")
 class HandlersAtRunTimeTest {
 
@@ -41,24 +38,20 @@ class HandlersAtRunTimeTest {
     });
   }
 
-  /** Returns the ids of the warnings. */
-  private List<String> cancelIn(String step, WorkflowStatus expected, Consumer<Steps> first) {
+  private void cancelIn(String step, WorkflowStatus expected, Consumer<Steps> first) {
+    cancelIn(step, expected, (steps, input) -> {
+      code = code == null ? first : code;
+      code.accept(steps);
+      return null;
+    });
+  }
+
+  private void cancelIn(String step, WorkflowStatus expected, Replay.Code workflow) {
     cancelledIn = step;
-    code = first;
+    code = null;
     effects.clear();
-    LogCapture log = new LogCapture("io.supervised.workflow");
-    try {
-      run = new SimulatedRun((steps, input) -> {
-        code.accept(steps);
-        return null;
-      });
-      continueTo(expected);
-      return Stream.of("SUPV08732", "SUPV08746")
-          .filter(id -> !log.with(id).isEmpty())
-          .toList();
-    } finally {
-      log.close();
-    }
+    run = new SimulatedRun(workflow);
+    continueTo(expected);
   }
 
   private void continueTo(WorkflowStatus expected) {
@@ -152,16 +145,15 @@ class HandlersAtRunTimeTest {
   @Test
   void clean_ups_without_steps_stop_no_run() {
     for (String cancelled : List.of("none", "rent", "work")) {
-      assertThat(cancelIn(cancelled, cancelled.equals("none") ? COMPLETED : CANCELLED, steps -> {
-            List<String> log = new ArrayList<>();
-            try (Resource _ = open(steps, log)) {
-              step(steps, "work");
-            } finally {
-              log.add(steps.id());
-            }
-            step(steps, "report");
-          }))
-          .doesNotContain("SUPV08732");
+      cancelIn(cancelled, cancelled.equals("none") ? COMPLETED : CANCELLED, steps -> {
+        List<String> log = new ArrayList<>();
+        try (Resource _ = open(steps, log)) {
+          step(steps, "work");
+        } finally {
+          log.add(steps.id());
+        }
+        step(steps, "report");
+      });
     }
   }
 
@@ -189,50 +181,107 @@ class HandlersAtRunTimeTest {
     assertThat(effects).containsExactly("begin");
   }
 
-  @Test
-  void a_catch_block_that_the_cancellation_passes_is_reported() {
-    assertThat(cancelIn("flight", CANCELLED, steps -> {
-          try {
-            step(steps, "flight");
-            step(steps, "hotel");
-          } catch (WorkflowFailure failure) {
-            step(steps, "undo");
-          }
-        }))
-        .containsExactly("SUPV08746");
-    assertThat(effects).containsExactly("flight");
+  private class Trip extends Workflow<Object, Object> {
+    @Override
+    protected Object run(Steps steps, Object input) {
+      try {
+        step(steps, "flight");
+        step(steps, "hotel");
+        step(steps, "declined");
+        return "booked";
+      } catch (WorkflowFailure failure) {
+        step(steps, "undo hotel");
+        step(steps, "undo flight");
+        return "not booked";
+      }
+    }
   }
 
   @Test
-  void a_catch_block_that_it_cuts_off_is_reported() {
-    assertThat(cancelIn("undo hotel", CANCELLED, steps -> {
-          List<Runnable> undo =
-              List.of(() -> step(steps, "undo hotel"), () -> step(steps, "undo flight"));
-          try {
-            step(steps, "declined");
-          } catch (RuntimeException failure) {
-            undo.forEach(Runnable::run);
-          }
-        }))
-        .containsExactly("SUPV08746");
-    assertThat(effects).containsExactly("declined", "undo hotel");
+  void a_cancellation_waits_for_an_undo_in_a_catch_block_that_ends_the_run() {
+    cancelIn("flight", STUCK, steps -> new Trip().run(steps, ""));
+    assertThat(run.stored().blockage.reason()).contains("SUPV08746", "Trip.run", "onFailure");
+
+    code = steps -> {
+      steps.onFailure(() -> step(steps, "undo flight"));
+      step(steps, "flight");
+      step(steps, "hotel");
+    };
+    run.post(RunCommand.RESUME);
+    continueTo(CANCELLED);
+    assertThat(effects).containsExactly("flight", "undo flight");
   }
 
   @Test
-  void a_catch_block_without_steps_and_one_that_has_ended_are_not_reported() {
-    assertThat(cancelIn("quote", CANCELLED, steps -> {
-          try {
-            step(steps, "declined");
-          } catch (WorkflowFailure failure) {
-            step(steps, "fallback");
-          }
-          try {
-            step(steps, "quote");
-            step(steps, "order");
-          } catch (WorkflowFailure failure) {
-            throw new WorkflowFailure("no quote: " + failure.getMessage());
-          }
-        }))
-        .isEmpty();
+  void a_cancellation_does_not_cut_such_a_block_off() {
+    cancelIn("undo hotel", STUCK, new Trip()::run);
+    assertThat(run.stored().blockage.reason()).startsWith("SUPV08746");
+  }
+
+  @Test
+  void an_undo_of_unknown_origin_before_a_throw_stops_the_cancellation() {
+    cancelIn("flight", STUCK, steps -> {
+      List<Runnable> undo = List.of(() -> step(steps, "undo"));
+      try {
+        step(steps, "flight");
+        step(steps, "hotel");
+      } catch (RuntimeException failure) {
+        undo.forEach(Runnable::run);
+        throw failure;
+      }
+    });
+    assertThat(run.stored().blockage.reason()).startsWith("SUPV08746");
+  }
+
+  @Test
+  void a_run_that_has_compensations_or_accepts_its_handler_is_cancelled() {
+    cancelIn("flight", CANCELLED, steps -> {
+      steps.onFailure(() -> step(steps, "refund"));
+      new Trip().run(steps, "");
+    });
+    assertThat(effects).containsExactly("flight", "refund");
+
+    Trip accepting = new Trip() {
+      @Override
+      @AcceptUnsafe("SUPV08746")
+      protected Object run(Steps steps, Object input) {
+        try {
+          step(steps, "offer");
+          step(steps, "answer");
+          return "sold";
+        } catch (WorkflowFailure failure) {
+          step(steps, "regret");
+          return "lost";
+        }
+      }
+    };
+    cancelIn("offer", CANCELLED, accepting::run);
+    assertThat(effects).containsExactly("offer");
+  }
+
+  private class Shipment extends Workflow<Object, Object> {
+    @Override
+    protected Object run(Steps steps, Object input) {
+      step(steps, "pack");
+      try {
+        step(steps, "mail");
+      } catch (WorkflowFailure failure) {
+        step(steps, "letter");
+      }
+      try {
+        return steps.call("first carrier", key -> "first");
+      } catch (WorkflowFailure failure) {
+        effects.add(steps.id());
+        return steps.call("second carrier", key -> "second");
+      }
+    }
+  }
+
+  @Test
+  void alternatives_do_not_stop_a_cancellation() {
+    cancelIn("pack", CANCELLED, new Shipment()::run);
+    assertThat(effects).containsExactly("pack");
+    cancelIn("mail", CANCELLED, new Shipment()::run);
+    assertThat(effects).containsExactly("pack", "mail");
   }
 }

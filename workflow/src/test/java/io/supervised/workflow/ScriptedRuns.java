@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -36,6 +37,12 @@ abstract class ScriptedRuns {
     cluster = started;
     workflows = cluster.node(0).get(Workflows.class);
     stocks = cluster.node(0).supervisor().entities(Stock.class);
+  }
+
+  /** A script refers to its test, and so would keep the stopped nodes on the heap. */
+  @AfterAll
+  static void forgetScripts() {
+    Scripted.SCRIPTS.clear();
   }
 
   /** Starts a new run, and lets it go as far as it can. */

@@ -23,6 +23,8 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.text.Format;
 import java.text.SimpleDateFormat;
 import java.time.Duration;
@@ -35,21 +37,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 @SupervisedCluster(nodes = 1, settings = "supervised.context.enforce-roles=true")
@@ -191,6 +192,47 @@ class TrapsTest extends ScriptedRuns {
   }
 
   @Test
+  void a_step_cannot_advance_a_seeded_generator_or_a_digest_or_complete_a_future() {
+    assertTrap("SUPV08721", steps -> {
+      Random seeded = new Random(7);
+      steps.call("draw", key -> seeded.nextInt());
+    });
+    assertTrap("SUPV08721", steps -> {
+      MessageDigest digest = newDigest();
+      steps.run("add", key -> digest.update((byte) 1));
+    });
+    assertTrap("SUPV08721", steps -> {
+      CRC32 sum = new CRC32();
+      steps.run("add", key -> sum.update(1));
+    });
+    assertTrap("SUPV08721", steps -> {
+      CompletableFuture<String> answer = new CompletableFuture<>();
+      steps.run("answer", key -> answer.complete("lost"));
+    });
+  }
+
+  @Test
+  void a_step_may_use_a_generator_without_a_seed_and_a_digest_that_it_finishes() {
+    Random shared = new Random(7);
+    play(steps -> {
+      Random unseeded = new Random();
+      MessageDigest digest = newDigest();
+      CompletableFuture<Integer> known = CompletableFuture.completedFuture(1);
+      steps.call("draw", key -> unseeded.nextInt() + shared.nextInt() + known.join());
+      steps.call("hash", key -> digest.digest(new byte[1]));
+    });
+    assertEnded(COMPLETED);
+  }
+
+  private static MessageDigest newDigest() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+
+  @Test
   void a_step_may_read_what_it_captures_and_change_what_all_replays_share() {
     List<Holder> shared = new ArrayList<>(List.of(new Holder()));
     play(steps -> {
@@ -205,77 +247,16 @@ class TrapsTest extends ScriptedRuns {
     assertEnded(COMPLETED, "null 2.5", "1970");
   }
 
-  private static List<String> warningsOf(Runnable action) {
-    List<String> logged = new CopyOnWriteArrayList<>();
-    Logger logger = Logger.getLogger("io.supervised.workflow");
-    logger.setLevel(Level.WARNING);
-    logger.setFilter(entry -> !logged.add(entry.getMessage()));
-    try {
-      action.run();
-    } finally {
-      logger.setFilter(null);
-    }
-    return logged;
-  }
-
-  /** Each class is reported only once, so each test of that warning has its own. */
-  @SupervisedEntity
-  public static class Catching extends Scripted {}
-
   @Test
-  void a_caught_suspension_is_logged_and_does_not_end_the_run() {
-    id = "caught";
-    deploy(steps -> {
+  void a_caught_suspension_does_not_end_the_run() {
+    play(steps -> {
       try {
         effect(steps, "a", "b");
       } catch (Throwable suspension) {
         throw new WorkflowFailure("mistaken");
       }
     });
-    run = workflows.of(Catching.class, id);
-    List<String> logged = warningsOf(() -> {
-      run.start("");
-      cluster.awaitDeliveries();
-    });
     assertEnded(COMPLETED, "a", "b");
-    assertThat(logged).singleElement().asString().startsWith("SUPV08732");
-  }
-
-  @SupervisedEntity
-  public static class Swallowing extends Scripted {}
-
-  @Test
-  void a_step_after_a_caught_suspension_is_logged() {
-    Scripted.SCRIPTS.put("catch", steps -> {
-      try {
-        return steps.call("a", key -> 1);
-      } catch (Throwable suspension) {
-        return steps.call("b", key -> 2);
-      }
-    });
-    assertThat(warningsOf(() -> workflows.of(Swallowing.class, "catch").start("")))
-        .singleElement()
-        .asString()
-        .startsWith("SUPV08732");
-  }
-
-  private CompletableFuture<Boolean> send(String key) {
-    return CompletableFuture.completedFuture(effects.add("sent"));
-  }
-
-  @Test
-  @SuppressWarnings("FutureReturnValueIgnored") // the mistake
-  void a_step_cannot_discard_its_future() {
-    assertTrap("SUPV08725", steps -> steps.run("send", key -> send(key)));
-    assertTrap("SUPV08725", steps -> steps.run("send", Retry.NEVER, this::send));
-    assertTrap(
-        "SUPV08725",
-        steps -> steps.run("add", key -> {
-          effects.add("begun");
-          stocks.child("tea").callAsync(Stock::available);
-        }));
-    play(steps -> steps.run("send", key -> send(key).join()));
-    assertEnded(COMPLETED, "sent");
   }
 
   @SupervisedEntity
@@ -350,11 +331,7 @@ class TrapsTest extends ScriptedRuns {
       }
     });
     assertEnded(COMPLETED);
-    assertThat(warningsOf(() ->
-            play(steps -> steps.call("set", key -> new Scripted.Copying(Set.of("a", "b"))))))
-        .singleElement()
-        .asString()
-        .contains("SUPV08735", "Copying");
+    play(steps -> steps.call("set", key -> new Scripted.Copying(Set.of("a", "b"))));
     assertEnded(COMPLETED);
   }
 

@@ -6,10 +6,12 @@ import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.ExceptionHandler.Call;
 import io.supervised.engine.base.stub.ExceptionHandler.OfMethod;
 import io.supervised.engine.base.stub.MemberUse.Kind;
+import io.supervised.engine.base.stub.MethodCode;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,16 +20,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the steps in the exception handlers of one workflow that a cancellation would skip. A call counts as a step only
- * if all code that it can run has one, so the library must report the remaining cases at run time. Not thread-safe.
+ * Finds the steps in the exception handlers of one workflow that a cancellation would skip, and the handlers that take a wait
+ * for a failure. It reports only what is certain, and leaves the remaining steps to the
+ * library. Not thread-safe.
  */
 final class StepsInHandlers {
 
-  private static final String STEPS = "io/supervised/workflow/Steps";
   private static final String FAILURE = "io.supervised.workflow.WorkflowFailure";
 
-  /** The methods of the JDK that run the function which they get. */
-  private static final String APPLYING = "forEach.*|ifPresent.*|map|flatMap|orElseGet";
+  /** The classes and methods whose calls do no harm in each replay. */
+  private static final String HARMLESS =
+      "(?s).*(Log|Logger|Logging|Span|PrintStream|ThreadLocal|/Steps)\\..*|.*\\.(close|unlock)\\(\\)V";
 
   private final CallGraph graph;
   private final Class<?> workflow;
@@ -35,8 +38,8 @@ final class StepsInHandlers {
   private final List<Site> sites;
   private final ValueFlow flow;
   private final Map<Class<?>, Map<String, OfMethod>> handlers = new HashMap<>();
-  private final Search operations = new Search("call|run|unit|sleep|await");
-  private final Search effects = new Search("call|run|unit");
+  private final StepSearch operations;
+  private final StepSearch effects;
 
   StepsInHandlers(CallGraph graph, Class<?> workflow, Executable run) {
     this.graph = graph;
@@ -44,16 +47,27 @@ final class StepsInHandlers {
     this.run = run;
     this.sites = graph.reachableFrom(List.of(run));
     this.flow = new ValueFlow(graph, sites);
+    this.operations = new StepSearch(graph, flow, workflow, StepSearch.OPERATIONS);
+    this.effects = new StepSearch(graph, flow, workflow, "call|run|unit");
   }
 
-  /** One message for each handler. */
+  /** One message for each handler, and for each of the {@link ShuffledLoops}, which needs the same search. */
   Stream<String> find() {
+    return Stream.concat(
+        inHandlers(), new ShuffledLoops(graph, workflow, flow, operations).in(sites));
+  }
+
+  private Stream<String> inHandlers() {
     Set<Executable> cancellable = cancellableMethods();
     return sites.stream().map(Site::in).distinct().flatMap(method -> {
       List<ExceptionHandler> all = handlersOf(method);
       return all.stream()
           .flatMap(handler -> cleanUpIn(method, handler)
-              .or(() -> cancellable.contains(method) && getsFailures(handler, all)
+              .or(() -> isFirst(handler, all, each -> each.catches(Error.class))
+                  ? waitCaughtIn(method, handler)
+                  : Optional.empty())
+              .or(() -> cancellable.contains(method)
+                      && isFirst(handler, all, StepsInHandlers::catchesFailures)
                   ? undoIn(method, handler)
                   : Optional.empty())
               .stream())
@@ -78,11 +92,98 @@ final class StepsInHandlers {
         .map(step -> HazardLog.LOG.undoInCatch(CallGraph.describe(method), step.line()));
   }
 
-  /** Whether it is the first handler of its {@code try} that catches the failure of a step. */
-  private static boolean getsFailures(ExceptionHandler handler, List<ExceptionHandler> all) {
+  /** A handler of errors runs whenever an operation of its {@code try} block waits, which is harmless unless it has an effect. */
+  private Optional<String> waitCaughtIn(Executable method, ExceptionHandler handler) {
+    Optional<Call> wait = operations.firstIn(method, handler.guarded());
+    if (wait.isEmpty()) {
+      return Optional.empty();
+    } else if (handler.endless() && loopsQuietly(method, handler)) {
+      return Optional.of(WorkflowLog.LOG.caughtWait(
+          CallGraph.describe(method),
+          WorkflowLog.LOG.repeatsForEver(),
+          wait.get().line()));
+    }
+    for (Call call : handler.first()) {
+      Site site = graph
+          .sitesIn(method)
+          .filter(each -> each.step().index() == call.index())
+          .findFirst()
+          .orElseThrow();
+      if (hasEffect(site, call.discarded(), new HashSet<>())) {
+        return Optional.of(WorkflowLog.LOG.caughtWait(
+            CallGraph.describe(method),
+            WorkflowLog.LOG.callsOutsideStep(site.name()),
+            call.line()));
+      } else if (operations.leads(site)
+          || (!isQuiet(site) && site.use().operands().contains(Set.of()))) {
+        break; // it throws, or gets the error and may throw that
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether no call in a loop of the method, apart from those that the handler guards, may end that loop. */
+  private boolean loopsQuietly(Executable method, ExceptionHandler handler) {
+    return MethodCode.of(method.getDeclaringClass(), CallGraph.signature(method))
+        .filter(code -> graph
+            .sitesIn(method)
+            .filter(site -> site.usesMethod()
+                && code.endOfLoop(site.step().index()) > site.step().index())
+            .filter(site -> site.step().kind() != Kind.LAMBDA)
+            .filter(site -> handler.guarded().stream()
+                .noneMatch(call -> call.index() == site.step().index()))
+            .allMatch(site -> isQuiet(site) && !operations.leads(site)))
+        .isPresent();
+  }
+
+  private static boolean isQuiet(Site site) {
+    return isHarmless(site) || site.owner().getClassLoader() == null;
+  }
+
+  private static boolean isHarmless(Site site) {
+    return (site.step().owner() + "." + site.step().member()).matches(HARMLESS);
+  }
+
+  /** Whether it always leads to a call without a result on an object that outlasts the replay, such as an injected bean. */
+  private boolean hasEffect(Site site, boolean discarded, Set<Executable> seen) {
+    if (!site.usesMethod()
+        || site.step().kind() == Kind.LAMBDA
+        || isHarmless(site)
+        || operations.leads(site)) {
+      return false;
+    } else if (site.step().kind() == Kind.CALL
+        && ValueFlow.operand(site, 0).noneMatch(Value::isThis)) {
+      return discarded && ValueFlow.operand(site, 0).anyMatch(this::outlastsReplay);
+    }
+    return graph
+        .target(site, site.owner().isAssignableFrom(workflow) ? workflow : site.owner())
+        .filter(seen::add)
+        .filter(helper -> MethodCode.of(helper.getDeclaringClass(), CallGraph.signature(helper))
+            .filter(code -> !code.branches())
+            .isPresent())
+        .stream()
+        .flatMap(graph::sitesIn)
+        .anyMatch(inner -> hasEffect(inner, inner.step().member().endsWith(")V"), seen));
+  }
+
+  private boolean outlastsReplay(Value value) {
+    return (value.is(Kind.READ) || value.is(Kind.OTHER))
+        && CallGraph.fieldOf(value.in(), value.step())
+            .filter(field -> Modifier.isStatic(field.getModifiers())
+                || field.getDeclaringClass().isAssignableFrom(workflow))
+            .isPresent();
+  }
+
+  private static boolean catchesFailures(ExceptionHandler handler) {
+    return handler.types().contains(FAILURE) || handler.catches(RuntimeException.class);
+  }
+
+  /** Whether it is the first handler of its {@code try} that catches something. */
+  private static boolean isFirst(
+      ExceptionHandler handler, List<ExceptionHandler> all, Predicate<ExceptionHandler> catches) {
     return all.stream()
         .filter(each -> each.guarded().equals(handler.guarded()))
-        .filter(each -> each.types().contains(FAILURE) || each.catches(RuntimeException.class))
+        .filter(catches)
         .findFirst()
         .equals(Optional.of(handler));
   }
@@ -91,7 +192,7 @@ final class StepsInHandlers {
   private Set<Executable> cancellableMethods() {
     Set<Value> passed = CallGraph.closure(
         sites.stream()
-            .filter(site -> site.step().owner().equals(STEPS))
+            .filter(site -> site.step().owner().equals(StepSearch.STEPS))
             .flatMap(site -> ValueFlow.operandsFrom(site, 1)),
         flow::sources);
     return CallGraph.closure(
@@ -116,119 +217,5 @@ final class StepsInHandlers {
         })
         .get(CallGraph.signature(method));
     return found == null ? List.of() : found.handlers();
-  }
-
-  /** The lambdas and objects of the application that these values can be or contain; empty if any has an unknown origin. */
-  private List<Value> originsOf(Stream<Value> values) {
-    Set<Value> all = CallGraph.closure(values, this::partsOf);
-    boolean known = all.stream()
-        .allMatch(each -> each.is(Kind.LAMBDA)
-            || each.is(Kind.NEW)
-            || (each.step().member().isEmpty() && !each.is(Kind.PARAMETER))
-            || partsOf(each).findAny().isPresent());
-    return all.stream().filter(each -> known && isCode(each)).toList();
-  }
-
-  private Stream<Value> partsOf(Value value) {
-    return isCode(value)
-        ? Stream.empty()
-        : Stream.concat(flow.sources(value), flow.ingredients(value));
-  }
-
-  private static boolean isCode(Value value) {
-    return value.is(Kind.LAMBDA) || (value.is(Kind.NEW) && value.owner().getClassLoader() != null);
-  }
-
-  private static boolean isAbstract(Executable method) {
-    return Modifier.isAbstract(method.getModifiers());
-  }
-
-  /** Finds the calls that lead to certain methods of {@code Steps}. */
-  private final class Search {
-    private final String names;
-    private final Map<Site, Boolean> known = new HashMap<>();
-
-    Search(String names) {
-      this.names = names;
-    }
-
-    Optional<Call> firstIn(Executable method, List<Call> calls) {
-      return calls.stream()
-          .filter(call -> graph
-              .sitesIn(method)
-              .anyMatch(site -> site.step().index() == call.index() && leads(site)))
-          .findFirst();
-    }
-
-    /** For a lambda, whether its invocation does. */
-    private boolean leads(Site site) {
-      Boolean before = known.putIfAbsent(site, false); // which ends a recursion
-      if (before != null) {
-        return before;
-      }
-      boolean found = follow(site);
-      known.put(site, found);
-      return found;
-    }
-
-    private boolean follow(Site site) {
-      if (site.step().owner().equals(STEPS)) {
-        return site.name().matches(names);
-      } else if (site.owner().getClassLoader() == null && site.name().matches(APPLYING)) {
-        return all(originsOf(ValueFlow.operandsFrom(site, 1)), this::leadsAsLambda);
-      }
-      Executable named = graph.find(site.owner(), site.step().member()).orElse(null);
-      if (named == null) {
-        return false;
-      } else if (site.step().kind() == Kind.DIRECT_CALL || !CallGraph.isOverridable(named)) {
-        return leadsIn(named);
-      }
-      List<Value> receivers =
-          originsOf(Stream.concat(ValueFlow.operand(site, 0), flow.suppliers(site, 0)));
-      if (!receivers.isEmpty()) {
-        return all(receivers, receiver -> leadsOn(receiver, site.owner(), named));
-      } else if (ValueFlow.operand(site, 0).anyMatch(Value::isThis)
-          && site.in().getDeclaringClass().isAssignableFrom(workflow)) {
-        return graph.target(site, workflow).filter(this::leadsIn).isPresent();
-      }
-      return all(graph.calleesOf(site).filter(each -> !isAbstract(each)).toList(), this::leadsIn);
-    }
-
-    private boolean leadsOn(Value receiver, Class<?> owner, Executable named) {
-      if (receiver.is(Kind.NEW)) {
-        return owner.isAssignableFrom(receiver.owner())
-            && graph
-                .find(receiver.owner(), CallGraph.signature(named))
-                .filter(this::leadsIn)
-                .isPresent();
-      } else if (!isAbstract(named)) {
-        return leadsIn(named);
-      }
-      // A container of functions has the same origins as its elements.
-      return owner.isInterface()
-          && graph
-                  .methodsOf(owner)
-                  .filter(StepsInHandlers::isAbstract)
-                  .map(Executable::getName)
-                  .distinct()
-                  .count()
-              == 1
-          && leadsAsLambda(receiver);
-    }
-
-    private boolean leadsAsLambda(Value function) {
-      return function.is(Kind.LAMBDA) && flow.producer(function).anyMatch(this::leads);
-    }
-
-    private boolean leadsIn(Executable method) {
-      return graph
-          .sitesIn(method)
-          .filter(site -> site.usesMethod() && site.step().kind() != Kind.LAMBDA)
-          .anyMatch(this::leads);
-    }
-
-    private static <T> boolean all(List<T> candidates, Predicate<T> test) {
-      return !candidates.isEmpty() && candidates.stream().allMatch(test);
-    }
   }
 }

@@ -14,6 +14,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
@@ -31,9 +32,18 @@ import org.objectweb.asm.tree.analysis.BasicInterpreter;
  * @param guarded the calls of its {@code try} block
  * @param calls those that the method makes only after this handler has caught an exception
  * @param beforeThrow those among them after which the handler always throws
+ * @param beforeExit those among them after which it always throws or returns, and never rejoins the other code
+ * @param first those among them that it makes before it tests any condition
+ * @param endless whether only a success of its {@code try} block, or an exception of a call, ends the method after it
  */
 public record ExceptionHandler(
-    Set<String> types, List<Call> guarded, List<Call> calls, List<Call> beforeThrow) {
+    Set<String> types,
+    List<Call> guarded,
+    List<Call> calls,
+    List<Call> beforeThrow,
+    List<Call> beforeExit,
+    List<Call> first,
+    boolean endless) {
 
   /**
    * A call of a method.
@@ -41,8 +51,9 @@ public record ExceptionHandler(
    * @param index as in its {@link MemberUse.Step}
    * @param position its bytecode index
    * @param target as {@link MethodCode#invoked} has it
+   * @param discarded whether it has no result, or the next instruction drops that
    */
-  public record Call(int index, int position, int line, String target) {}
+  public record Call(int index, int position, int line, String target, boolean discarded) {}
 
   /**
    * The calls of one method, and its handlers in the order in which they are tried.
@@ -112,7 +123,8 @@ public record ExceptionHandler(
               code.indexOf(each),
               withLines.positionOf(call),
               MethodCode.lineOf(call),
-              MethodCode.invoked(call)));
+              MethodCode.invoked(call),
+              call.desc.endsWith(")V") || each.getNext().getOpcode() == Opcodes.POP));
         }
       }
       Map<Integer, List<TryCatchBlockNode>> byStart = method.tryCatchBlocks.stream()
@@ -127,17 +139,27 @@ public record ExceptionHandler(
       Set<Integer> outside = reachableFrom(0, at -> at != start, true);
       List<Call> own =
           select(all, reachableFrom(start, at -> !outside.contains(at), true)::contains);
+      IntPredicate guarded = at -> ranges.stream().anyMatch(range -> covers(range, at));
+      Set<Integer> unconditional = reachableFrom(
+          start,
+          at -> !outside.contains(at) && successors.getOrDefault(at, Set.of()).size() == 1,
+          false);
       return new ExceptionHandler(
           ranges.stream()
               .flatMap(range -> Stream.ofNullable(range.type))
               .map(type -> type.replace('/', '.'))
               .collect(Collectors.toSet()),
-          select(all, at -> ranges.stream().anyMatch(range -> covers(range, at))),
+          select(all, guarded),
           own,
           select(
               own,
               call -> reachableFrom(call, at -> true, false).stream()
-                  .noneMatch(at -> outside.contains(at) || ResultFlow.returns(code.get(at)))));
+                  .noneMatch(at -> outside.contains(at) || ResultFlow.returns(code.get(at)))),
+          select(
+              own,
+              call -> reachableFrom(call, at -> true, false).stream().noneMatch(outside::contains)),
+          select(own, unconditional::contains),
+          reachableFrom(start, guarded.negate(), false).stream().allMatch(successors::containsKey));
     }
 
     private static List<Call> select(List<Call> calls, IntPredicate byIndex) {

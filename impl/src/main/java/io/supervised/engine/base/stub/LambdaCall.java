@@ -4,20 +4,17 @@ import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Optional;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
 /**
  * What the compiler knew of a running call whose last argument is a lambda or a method reference, written in place.
  *
  * @param resultType the generic signature of the local variable that gets the call's result
- * @param lastCall the name and descriptor of the referenced method, or of the one whose result the lambda's last
- *     statement discards
+ * @param discarded the futures that the function discards
  */
-public record LambdaCall(Optional<String> resultType, Optional<String> lastCall) {
+public record LambdaCall(Optional<String> resultType, List<DiscardedFutures.Finding> discarded) {
 
   /** Empty unless the frame makes such a call; {@code invoked} is a pattern for {@link MethodCode#invoked}. */
   public static Optional<LambdaCall> at(StackFrame caller, String invoked) throws IOException {
@@ -38,27 +35,15 @@ public record LambdaCall(Optional<String> resultType, Optional<String> lastCall)
         .toList();
     for (AbstractInsnNode call : inLine) {
       int at = code.indexOf(call);
-      Handle body = MethodCode.lambdaBody(code.get(at - 1));
-      if (body != null
+      if (code.get(at - 1) instanceof InvokeDynamicInsnNode function
           && (inLine.size() == 1 || method.positionOf(call) == caller.getByteCodeIndex())) {
         return Optional.of(new LambdaCall(
             method.assignedBy(
                 code.get(at + (code.get(at + 1).getOpcode() == Opcodes.CHECKCAST ? 2 : 1))),
-            lastCallOf(file, body.getName() + body.getDesc())));
+            DiscardedFutures.inFunction(
+                caller.getDeclaringClass(), file, caller.getMethodName(), function)));
       }
     }
     return Optional.empty();
-  }
-
-  private static Optional<String> lastCallOf(byte[] file, String body) {
-    if (!body.contains("lambda$")) {
-      return Optional.of(body);
-    }
-    List<AbstractInsnNode> code = new MethodCode(file, body, ClassReader.SKIP_DEBUG).instructions();
-    return code.size() > 2
-            && code.get(code.size() - 2).getOpcode() == Opcodes.POP
-            && code.get(code.size() - 3) instanceof MethodInsnNode call
-        ? Optional.of(call.name + call.desc)
-        : Optional.empty();
   }
 }

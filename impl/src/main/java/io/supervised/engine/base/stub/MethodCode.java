@@ -18,6 +18,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -87,6 +88,18 @@ public final class MethodCode {
         .toList();
   }
 
+  /** The line of an instruction, by its index in a {@link MemberUse.Step}; -1 if it is unknown. */
+  public static int lineOf(Class<?> owner, String signature, int index) {
+    try {
+      byte[] file = classFile(owner);
+      MethodCode plain = new MethodCode(file, signature, ClassReader.SKIP_DEBUG);
+      int number = plain.instructions().indexOf(plain.method.instructions.get(index));
+      return lineOf(new MethodCode(file, signature, 0).instructions().get(number));
+    } catch (IOException unreadable) {
+      return -1;
+    }
+  }
+
   static int lineOf(AbstractInsnNode instruction) {
     for (AbstractInsnNode each = instruction; each != null; each = each.getPrevious()) {
       if (each instanceof LineNumberNode number) {
@@ -120,8 +133,27 @@ public final class MethodCode {
         : null;
   }
 
+  /**
+   * The end of the innermost loop around an instruction, which is its own index if there is none. Both indexes are as in
+   * {@link MemberUse.Step}.
+   */
+  public int endOfLoop(int instruction) {
+    int start = -1;
+    int end = instruction;
+    for (int at = instruction; at < method.instructions.size(); at++) {
+      if (method.instructions.get(at) instanceof JumpInsnNode jump) {
+        int target = method.instructions.indexOf(jump.label);
+        if (start <= target && target <= instruction) {
+          start = target;
+          end = at;
+        }
+      }
+    }
+    return end;
+  }
+
   /** Whether there is more than one path through the method. */
-  boolean branches() {
+  public boolean branches() {
     return Stream.of(method.instructions.toArray()).anyMatch(FrameNode.class::isInstance);
   }
 
