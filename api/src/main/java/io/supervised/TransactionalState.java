@@ -30,6 +30,8 @@ import java.lang.annotation.Target;
  * <p>{@code supervised.store.data-source} must name the JTA data source that has the application's rows; XA is not needed. The deployment fails
  * without a database store, without kept state, or with a {@link Concurrent} method that is not {@link ReadOnly}.
  *
+ * <p>A bean with transactions and {@link Durability#EACH_CALL} needs no annotation if each JTA unit in {@code persistence.xml} names that data source.
+ *
  * <p>The annotation implies {@link Durability#EACH_CALL}, which also covers changes outside transactions. If the state cannot be written, the
  * transaction rolls back and the caller gets the cause. A child cannot start while the database is unavailable.
  *

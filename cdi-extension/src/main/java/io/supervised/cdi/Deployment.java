@@ -10,7 +10,8 @@ import io.supervised.cdi.definition.AdapterBeans;
 import io.supervised.cdi.definition.Alternatives;
 import io.supervised.cdi.definition.AnnotatedPolicy;
 import io.supervised.cdi.definition.AnnotatedState;
-import io.supervised.cdi.definition.AnnotationWarnings;
+import io.supervised.cdi.definition.AnnotatedState.Transactions;
+import io.supervised.cdi.definition.AsynchronousMethods;
 import io.supervised.cdi.definition.CalledMethods;
 import io.supervised.cdi.definition.LibraryBeans;
 import io.supervised.cdi.definition.Schedules;
@@ -23,6 +24,7 @@ import io.supervised.cdi.repetition.RunningCall;
 import io.supervised.cdi.repetition.TrackedMethods;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.JtaContainer;
+import io.supervised.cdi.transaction.PersistenceUnits;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.cdi.transaction.UnitBeans;
 import io.supervised.cdi.transaction.UnitReceipt;
@@ -135,6 +137,7 @@ final class Deployment {
    */
   List<SupervisedBean> configured(
       ConfigReader config,
+      ClassLoader application,
       BeanManager container,
       CreationContext frames,
       ApplicationContexts contexts,
@@ -160,7 +163,13 @@ final class Deployment {
       if (!TrackedMethods.in(declared.type()).isEmpty()) {
         factory = RunningCall.tracking(factory, container);
       }
-      SupervisedBean supervised = configured(type, declared.annotation(), config, factory);
+      SupervisedBean supervised = configured(
+          type,
+          declared.annotation(),
+          config,
+          factory,
+          tracked ? transactionsOf(type, config, application) : Transactions.NONE);
+      AsynchronousMethods.objections(type).forEach(problems::add);
       CallModes modes = new CallModes(type);
       String noUnits = units.has(type) && !modes.methods(CallMode::unit).isEmpty()
           ? UnitRules.objection(supervised, modes)
@@ -191,8 +200,22 @@ final class Deployment {
     return configured;
   }
 
+  private static Transactions transactionsOf(
+      Class<?> type, ConfigReader config, ClassLoader application) {
+    return config
+            .storeDataSource()
+            .filter(store -> PersistenceUnits.allUse(store, application, type.getClassLoader()))
+            .isPresent()
+        ? Transactions.ON_STORE
+        : Transactions.SEPARATE;
+  }
+
   private SupervisedBean configured(
-      Class<?> type, Supervised supervised, ConfigReader config, InstanceFactory factory) {
+      Class<?> type,
+      Supervised supervised,
+      ConfigReader config,
+      InstanceFactory factory,
+      Transactions transactions) {
     String name = BeanNames.declared(type, supervised.name());
     BeanNames.former(type)
         .filter(former -> !ConfigReader.isName(former))
@@ -217,7 +240,7 @@ final class Deployment {
               + " instances: the two are mutually exclusive; remove one");
     }
     Optional<StateRules> state = new AnnotatedState(
-            type, name, supervised, config, valueAdapters.definitions())
+            type, name, supervised, config, valueAdapters.definitions(), transactions)
         .rules(objection -> objectTo(type, objection));
     boolean entity = EntityType.of(type).isPresent();
     if (entity && state.isEmpty()) {
@@ -264,7 +287,8 @@ final class Deployment {
           UnitReceipt.class,
           BeanAnnotations.definition(UnitReceipt.class).orElseThrow(),
           config,
-          InstanceFactory.of(UnitReceipt::new)));
+          InstanceFactory.of(UnitReceipt::new),
+          Transactions.NONE));
     }
     return all;
   }
@@ -274,27 +298,17 @@ final class Deployment {
   }
 
   /** Logs what is legal in these beans but puts their state at risk. */
-  void warn(
-      List<SupervisedBean> configured,
-      List<String> allowedClasses,
-      ClassLoader loader,
-      boolean rolesEnforced) {
+  void warn(List<SupervisedBean> configured, List<String> allowedClasses, ClassLoader loader) {
     Adapters adapters = new Adapters(valueAdapters.definitions(), loader);
     AllowList allowed = AllowList.of(types(), allowedClasses);
     for (SupervisedBean bean : configured) {
       String type = bean.type().getName();
-      AnnotationWarnings.log(bean.type(), rolesEnforced);
+
       StateTypeCheck.warnings(bean.type(), allowed, adapters)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
       StateTypeCheck.warnings(CalledMethods.of(bean.type()), allowed, adapters)
           .forEach(doubt -> ExtensionLog.LOG.signatureInDoubt(type, doubt));
       timersThatKeepActive(bean).forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
-      if (bean.state().isPresent()
-          && TransactionalBeans.isTracked(requireNonNull(types.get(bean.type())).type())) {
-        new CallModes(bean.type())
-            .methods(CallMode::writesConcurrently)
-            .forEach(method -> ExtensionLog.LOG.concurrentWithTransactions(type, method));
-      }
     }
   }
 

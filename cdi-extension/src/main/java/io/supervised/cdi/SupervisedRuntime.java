@@ -181,8 +181,8 @@ public final class SupervisedRuntime {
     boolean runsTests = adapter.runsTests() || settings.isMasked("supervised.store.type");
     JtaContainer transactions =
         new JtaContainer(container, deployment.libraries(), contexts, runsTests);
-    configured =
-        deployment.configured(config, container, frames, contexts, calls, transactions, stubbed);
+    configured = deployment.configured(
+        config, loader, container, frames, contexts, calls, transactions, stubbed);
     configured.forEach(stubbed);
     List<SupervisedBean> all = deployment.withBuiltIn(configured, config);
     boolean testWithoutDatabase = settings.isMasked("supervised.store.data-source");
@@ -223,7 +223,7 @@ public final class SupervisedRuntime {
     } else if (configured.isEmpty()) {
       ExtensionLog.LOG.noBeans();
     } else {
-      deployment.warn(configured, configuration.calls().allowed(), loader, true);
+      deployment.warn(configured, configuration.calls().allowed(), loader);
       if (!testWithoutDatabase) {
         config.logProductionGaps(configuration);
       }

@@ -10,6 +10,7 @@ import io.supervised.Child;
 import io.supervised.Concurrent;
 import io.supervised.Durability;
 import io.supervised.Keep;
+import io.supervised.ReadOnly;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
 import io.supervised.engine.testing.TestPorts;
@@ -150,6 +151,7 @@ class TransactionsTest {
     private int paid;
 
     @Concurrent
+    @ReadOnly
     int paid() {
       return paid;
     }

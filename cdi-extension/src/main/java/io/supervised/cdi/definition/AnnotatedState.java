@@ -4,6 +4,7 @@ import io.supervised.Durability;
 import io.supervised.Supervised;
 import io.supervised.TransactionalState;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.commit.CallMode;
@@ -24,7 +25,17 @@ public record AnnotatedState(
     String name,
     Supervised annotation,
     ConfigReader config,
-    List<AdapterDefinition> adapters) {
+    List<AdapterDefinition> adapters,
+    Transactions transactions) {
+
+  /** The JTA transactions that the methods of a bean have. */
+  public enum Transactions {
+    NONE,
+    /** They may use another data source than the store. */
+    SEPARATE,
+    /** Their persistence units use the data source of the store. */
+    ON_STORE
+  }
 
   private static final Duration USUAL = Duration.ofSeconds(1);
   private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -32,11 +43,6 @@ public record AnnotatedState(
 
   /** The durabilities that promise something, which a bean without state cannot keep. */
   private static final Set<Durability> SAVING = Set.of(Durability.EACH_CALL, Durability.EVERY);
-
-  /** For an application without adapters. */
-  public AnnotatedState(Class<?> type, String name, Supervised annotation, ConfigReader config) {
-    this(type, name, annotation, config, List.of());
-  }
 
   /** Reports each invalid value to {@code objections}, and uses the default in its place. */
   public Optional<StateRules> rules(Consumer<String> objections) {
@@ -72,7 +78,22 @@ public record AnnotatedState(
                 + durability + "; remove that setting");
       }
     }
-    return rules.map(present -> present.withCheckpoints(config.checkpoints(name)));
+    return rules
+        .map(present -> present.withCheckpoints(config.checkpoints(name)))
+        .map(this::implied);
+  }
+
+  /** Otherwise a crash after the commit would leave rows without their state. */
+  private StateRules implied(StateRules rules) {
+    String message = DefinitionLog.LOG.transactionalStateImplied(type.getName());
+    if (transactions != Transactions.ON_STORE
+        || rules.isTransactional()
+        || !rules.replicatesEachCall()
+        || Hazards.accepts(type, message)) {
+      return rules;
+    }
+    DefinitionLog.LOG.info(message);
+    return rules.withinTransactions();
   }
 
   private boolean isTransactional() {
@@ -81,7 +102,9 @@ public record AnnotatedState(
 
   private void checkConcurrency(Consumer<String> objections) {
     CallModes modes = new CallModes(type);
-    if (isTransactional() || !modes.methods(CallMode::atomic).isEmpty()) {
+    if (isTransactional()
+        || transactions != Transactions.NONE
+        || !modes.methods(CallMode::atomic).isEmpty()) {
       modes
           .methods(CallMode::writesConcurrently)
           .forEach(

@@ -18,22 +18,20 @@ interface DefinitionLog extends BasicLogger {
   @Message(id = 2800, value = "The schedule of %s.%s() is switched off by '%s'")
   void scheduleOff(String bean, String method, String value);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 2801,
-      value =
-          "Supervised bean %s has @RolesAllowed or @DenyAll, which is not enforced: every caller can call its children."
-              + " Set supervised.context.enforce-roles=true")
-  void rolesNotEnforced(String bean);
-
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 2802,
       value =
           "Supervised bean %s has @%s. The container runs such methods, and their runAt schedules, outside the mailbox:"
               + " concurrently with other calls, and without failover. Remove the annotation, and use callAsync, @OneWay or @Cron")
-  void asynchronous(String bean, String annotation);
+  String asynchronous(String bean, String annotation);
 
   @Message(id = 2803, value = "Supervised does not run a schedule of %s, because %s() %s")
   String scheduleIgnored(String bean, String method, String reason);
+
+  @Message(
+      id = 2804,
+      value =
+          "The state of %s commits with its rows, as with @TransactionalState, because its persistence units use the data source of the store."
+              + " If its transactions use another resource without XA, add @AcceptUnsafe(\"SUPV02804\") to its constructor")
+  String transactionalStateImplied(String bean);
 }

@@ -24,6 +24,8 @@ final class HandlerCheck {
 
   private static final Set<String> SESSION_BEANS =
       Set.of(STATELESS, "jakarta.ejb.Stateful", "jakarta.ejb.Singleton");
+  private static final Set<String> RESTRICTING =
+      Set.of("jakarta.annotation.security.RolesAllowed", "jakarta.annotation.security.DenyAll");
   private static final Set<String> ASYNCHRONOUS_SESSION_BEAN = Set.of("jakarta.ejb.Asynchronous");
   private static final String PERMIT_ALL = "jakarta.annotation.security.PermitAll";
 
@@ -58,7 +60,7 @@ final class HandlerCheck {
         .findFirst()
         .ifPresent(result -> problems.add(
             HandlerLog.LOG.asynchronousResult(type.getName(), result.getName(), method.getName())));
-    refuseAsynchronous(AnnotationWarnings.ASYNCHRONOUS, method, type);
+    refuseAsynchronous(AsynchronousMethods.ANNOTATIONS, method, type);
     if (annotationOf(SESSION_BEANS, type).isPresent()) {
       checkBusinessMethod(declared.getDeclaringClass(), method);
     }
@@ -80,7 +82,7 @@ final class HandlerCheck {
       problems.add(HandlerLog.LOG.noLocalView(type.getName(), method.getName()));
     }
     if (annotationOf(Set.of(PERMIT_ALL), method).isEmpty()) {
-      annotationOf(AnnotationWarnings.RESTRICTING, method, owner)
+      annotationOf(RESTRICTING, method, owner)
           .ifPresent(
               name -> problems.add(HandlerLog.LOG.restrictedSessionBean(type.getName(), name)));
     }

@@ -131,8 +131,7 @@ public final class EjbConversion {
   /** A constructor stands for the whole bean, whose supertypes and interceptors may be shared with EJBs. */
   private boolean isAccepted(Edit edit, String message) {
     return (edit.place() instanceof Method method && Hazards.accepts(method, message))
-        || Stream.of(bean.type().getDeclaredConstructors())
-            .anyMatch(each -> Hazards.accepts(each, message));
+        || Hazards.accepts(bean.type(), message);
   }
 
   private static String list(List<String> lines) {

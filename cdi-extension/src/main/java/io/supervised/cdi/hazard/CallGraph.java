@@ -141,8 +141,7 @@ final class CallGraph {
       return application.contains(type) ? MemberUseReader.read(type) : Map.of();
     } catch (IOException failed) {
       String message = HazardLog.LOG.unchecked(type.getName(), failed.toString());
-      if (Stream.of(type.getDeclaredConstructors())
-          .noneMatch(each -> Hazards.accepts(each, message))) {
+      if (!Hazards.accepts(type, message)) {
         unreadable.add(message);
       }
       return Map.of();

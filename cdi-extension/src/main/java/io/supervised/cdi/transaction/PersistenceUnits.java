@@ -7,6 +7,9 @@ import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -24,19 +27,31 @@ public final class PersistenceUnits {
    */
   public static void warnOfSeparateStore(
       ClassLoader application, String store, List<String> beans) {
-    if (beans.isEmpty()) {
-      return;
+    List<String> units = beans.isEmpty() ? List.of() : jtaDataSourcesOf(application);
+    if (!units.isEmpty() && units.stream().noneMatch(unit -> mayBeSame(unit, store))) {
+      TransactionLog.LOG.separateStore(beans, store, units);
     }
+  }
+
+  /** Whether these loaders have a JTA persistence unit, and each of those names the data source of the store. */
+  public static boolean allUse(String store, ClassLoader... loaders) {
+    return Stream.of(loaders)
+        .flatMap(loader -> jtaDataSourcesOf(loader).stream())
+        .map(PersistenceUnits::relative)
+        .collect(Collectors.toSet())
+        .equals(Set.of(relative(store)));
+  }
+
+  private static List<String> jtaDataSourcesOf(ClassLoader loader) {
+    List<String> units = new ArrayList<>();
     try {
-      List<String> units = new ArrayList<>();
-      for (URL file : Collections.list(application.getResources("META-INF/persistence.xml"))) {
+      for (URL file : Collections.list(loader.getResources("META-INF/persistence.xml"))) {
         units.addAll(jtaDataSourcesIn(file));
       }
-      if (!units.isEmpty() && units.stream().noneMatch(unit -> mayBeSame(unit, store))) {
-        TransactionLog.LOG.separateStore(beans, store, units);
-      }
+      return units;
     } catch (IOException | SAXException | ParserConfigurationException unreadable) {
       TransactionLog.LOG.debug("The JPA provider reports an invalid persistence.xml", unreadable);
+      return List.of();
     }
   }
 

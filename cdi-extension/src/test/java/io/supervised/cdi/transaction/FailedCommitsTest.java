@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
+import io.supervised.AcceptUnsafe;
 import io.supervised.ChildContext;
 import io.supervised.Creates;
 import io.supervised.Entities;
@@ -39,6 +40,10 @@ import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import java.lang.annotation.Retention;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -58,6 +63,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -96,7 +102,10 @@ class FailedCommitsTest {
   }
 
   @BeforeAll
-  static void start() throws Exception {
+  static void start(@TempDir Path classes) throws Exception {
+    Files.writeString(
+        Files.createDirectory(classes.resolve("META-INF")).resolve("persistence.xml"),
+        "<persistence><persistence-unit><jta-data-source>store</jta-data-source></persistence-unit></persistence>");
     server = new DatabaseServer(DatabaseKind.POSTGRESQL);
     DataSource pool = server.pool();
     database = new JtaDatabase(() -> {
@@ -115,7 +124,10 @@ class FailedCommitsTest {
             "supervised.lease.duration", "20s",
             "supervised.segments", "4"),
         List.of(new TransactionExtension()),
+        new URLClassLoader(new URL[] {classes.toUri().toURL()}, Invoice.class.getClassLoader()),
         Database.class,
+        Voucher.class,
+        SeparateVoucher.class,
         Swallowing.class,
         Invoice.class,
         Account.class,
@@ -196,6 +208,22 @@ class FailedCommitsTest {
           .isInstanceOf(OutcomeUnknownException.class)
           .hasMessageContaining("SUPV01608");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_bean_without_the_annotation_follows_its_rows_unless_it_accepts_the_risk(boolean implied)
+      throws Exception {
+    Payable voucher = implied
+        ? node.entities(Voucher.class).get(id)
+        : node.entities(SeparateVoucher.class).get(id);
+    assertThat(voucher.payments()).isZero();
+    CommitReport.ROLLBACK.after(ending(true));
+
+    assertThatThrownBy(voucher::pay);
+
+    assertThat(rows()).isOne();
+    assertThat(voucher.payments()).isEqualTo(implied ? 1 : 0);
   }
 
   @ParameterizedTest
@@ -597,5 +625,32 @@ class FailedCommitsTest {
       insert(id);
       return ++paid;
     }
+  }
+
+  abstract static class Payable {
+    @Inject
+    ChildContext self;
+
+    @Keep
+    int payments;
+
+    @Transactional
+    void pay() throws Exception {
+      insert(self.id());
+      payments++;
+    }
+
+    int payments() {
+      return payments;
+    }
+  }
+
+  @SupervisedEntity
+  static class Voucher extends Payable {}
+
+  @SupervisedEntity
+  static class SeparateVoucher extends Payable {
+    @AcceptUnsafe("SUPV02804")
+    SeparateVoucher() {}
   }
 }

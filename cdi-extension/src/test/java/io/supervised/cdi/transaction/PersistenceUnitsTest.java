@@ -17,14 +17,15 @@ class PersistenceUnitsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "<jta-data-source>java:/jdbc/shop</jta-data-source>, jdbc/shop, false",
-    "<jta-data-source>java:/jdbc/shop</jta-data-source>, java:/jdbc/store, true",
-    "<jta-data-source>${shop.pool}</jta-data-source>, jdbc/shop, false",
-    "'', java:comp/DefaultDataSource, false",
-    "'', jdbc/shop, true"
+    "<jta-data-source>java:/jdbc/shop</jta-data-source>, jdbc/shop, false, true",
+    "<jta-data-source>java:/jdbc/shop</jta-data-source>, java:/jdbc/store, true, false",
+    "<jta-data-source>${shop.pool}</jta-data-source>, jdbc/shop, false, false",
+    "'', java:comp/DefaultDataSource, false, true",
+    "'', jdbc/shop, true, false"
   })
-  void transactional_state_on_another_data_source_than_the_rows_gets_a_warning(
-      String unit, String store, boolean warns, @TempDir Path classes) throws IOException {
+  void the_data_sources_of_the_rows_and_the_store_are_compared(
+      String unit, String store, boolean warns, boolean shared, @TempDir Path classes)
+      throws IOException {
     Files.writeString(
         Files.createDirectory(classes.resolve("META-INF")).resolve("persistence.xml"),
         """
@@ -38,6 +39,7 @@ class PersistenceUnitsTest {
       PersistenceUnits.warnOfSeparateStore(application, store, List.of("Invoice"));
       assertThat(log.lines().stream().anyMatch(line -> line.contains("SUPV07042")))
           .isEqualTo(warns);
+      assertThat(PersistenceUnits.allUse(store, application)).isEqualTo(shared);
     }
   }
 }

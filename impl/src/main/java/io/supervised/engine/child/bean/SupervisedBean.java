@@ -1,7 +1,6 @@
 package io.supervised.engine.child.bean;
 
 import io.supervised.Run;
-import io.supervised.TransactionalState;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.child.state.StateRules;
 import java.lang.reflect.Method;
@@ -227,7 +226,7 @@ public record SupervisedBean(
   }
 
   public boolean hasTransactionalState() {
-    return type.isAnnotationPresent(TransactionalState.class);
+    return state.isPresent() && state.get().isTransactional();
   }
 
   /** The type whose entities its children are, if any. */

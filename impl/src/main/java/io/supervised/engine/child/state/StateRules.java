@@ -2,6 +2,7 @@ package io.supervised.engine.child.state;
 
 import io.supervised.Durability;
 import io.supervised.Stateful;
+import io.supervised.TransactionalState;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.UnreadableStateException;
@@ -41,6 +42,7 @@ public final class StateRules {
   private final int version;
   private final StateCallbacks callbacks;
   private final boolean checkpoints;
+  private final boolean transactional;
   private final StateEncoder plainEncoder;
   private final Optional<MigrationMethod> migration;
   private final Adapters adapters;
@@ -55,10 +57,12 @@ public final class StateRules {
       Duration interval,
       int version,
       boolean checkpoints,
+      boolean transactional,
       Adapters adapters) {
     this.adapters = adapters;
     this.callbacks = StateCallbacks.of(form.schema().bean());
     this.checkpoints = checkpoints;
+    this.transactional = transactional;
     this.form = form;
     this.plainEncoder = new StateEncoder(form.schema(), null, true);
     this.migration = MigrationMethod.of(form.schema().bean());
@@ -90,7 +94,13 @@ public final class StateRules {
       return Optional.empty();
     }
     return Optional.of(new StateRules(
-        formOf(type), durability, interval, version, true, adapters(type, adapters)));
+        formOf(type),
+        durability,
+        interval,
+        version,
+        true,
+        type.isAnnotationPresent(TransactionalState.class),
+        adapters(type, adapters)));
   }
 
   /** Tolerates two adapters for one type, which are a definition error of their own. */
@@ -103,7 +113,8 @@ public final class StateRules {
   /** Returns the rules for a bean without state, whose children commit only reminders, messages and receipts. */
   public static StateRules ofStateless() {
     Adapters none = adapters(StateRules.class, List.of());
-    return new StateRules(formOf(Object.class), Durability.HANDOFF, Duration.ZERO, 0, true, none);
+    return new StateRules(
+        formOf(Object.class), Durability.HANDOFF, Duration.ZERO, 0, true, false, none);
   }
 
   public boolean isStateless() {
@@ -123,7 +134,17 @@ public final class StateRules {
 
   /** The same rules with or without a local checkpoint after each call. */
   public StateRules withCheckpoints(boolean enabled) {
-    return new StateRules(form, durability, interval, version, enabled, adapters);
+    return new StateRules(form, durability, interval, version, enabled, transactional, adapters);
+  }
+
+  /** The same rules as with {@link TransactionalState}. */
+  public StateRules withinTransactions() {
+    return new StateRules(form, durability, interval, version, checkpoints, true, adapters);
+  }
+
+  /** Whether the state is written within the transactions of the bean's methods. */
+  public boolean isTransactional() {
+    return transactional;
   }
 
   /** Definition errors in the state of a class, one sentence each. */
