@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>A value stored under a former name is read under the current one. The former names are stored with the state, so the earlier
- * release still finds the value after a rollback.
+ * release still finds the value after a rollback. Without this annotation, a node refuses what looks like a rename; see {@link Removed}.
  *
  * <p>A bean claims the children of all its former names. The cluster continues to identify the bean and its declared children by the first
  * former name, so that two releases never run the same singleton twice. Configuration keys use the current name.

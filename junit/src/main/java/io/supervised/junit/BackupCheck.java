@@ -72,8 +72,8 @@ public final class BackupCheck {
    * The result of a check that has passed.
    *
    * @param states how many states were loaded
-   * @param unknownFields the stored fields that the classes lack, as {@code bean: path} for a state, where a rename without {@code
-   *     FormerNames} shows here, and as {@code bean: class path} for a message or result
+   * @param unknownFields the stored fields that the classes lack and do not declare as {@code Removed}, as {@code bean: path} for a
+   *     state, and as {@code bean: class path} for a message or result
    * @param guessedClasses the stored classes that were matched by their simple name or their fields alone, as {@code bean: stored ->
    *     current}; {@code FormerNames} on the current class confirms a match
    */

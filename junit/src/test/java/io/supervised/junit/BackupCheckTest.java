@@ -35,6 +35,13 @@ class BackupCheckTest {
 
   @Vetoed
   @Supervised(name = "account")
+  static class Replaced {
+    @Keep
+    String owner = "";
+  }
+
+  @Vetoed
+  @Supervised(name = "account")
   static class Retyped {
     @Keep
     String count = "";
@@ -104,8 +111,10 @@ class BackupCheckTest {
 
   @Test
   void fields_that_the_classes_lack_are_listed() {
-    assertThat(BackupCheck.of(Counter.class, Renamed.class).assertLoads(BACKUP).unknownFields())
+    assertThat(BackupCheck.of(Counter.class, Replaced.class).assertLoads(BACKUP).unknownFields())
         .containsExactly("account: count");
+    assertThatThrownBy(() -> BackupCheck.of(Counter.class, Renamed.class).assertLoads(BACKUP))
+        .hasMessageContainingAll("SUPV02000", "@FormerNames(\"count\")");
   }
 
   @Test

@@ -29,7 +29,7 @@ public interface EvolutionLog extends BasicLogger {
       id = 2001,
       value =
           "The state of child '%s' has a value at '%s' for which %s has no field. The value is retained for other releases."
-              + " If the field was renamed, add @FormerNames (logged once for each field)")
+              + " If the field was removed on purpose, add @Removed, so that later releases can add fields; if it has a successor, convert it in a @Migration (logged once for each field)")
   void unknownField(String child, String path, String bean);
 
   @Message(
@@ -87,13 +87,12 @@ public interface EvolutionLog extends BasicLogger {
       @Pos(2) String reason,
       @Cause Throwable cause);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
-      id = 4005,
+      id = Message.NONE,
       value =
-          "A stored %2$s of %1$s is read as %3$s, which has the same simple name or similar fields. If it is the"
-              + " same class, declare that with @FormerNames; otherwise convert the value in a @Migration (logged once)")
-  void guessedClass(String bean, String stored, String local);
+          "it has a value at '%1$s', for which this release has no field, and none for the new field '%2$s'. If the field was"
+              + " renamed, add @FormerNames(\"%3$s\") to it. If it was removed on purpose, add @Removed(\"%3$s\") to %4$s")
+  String renamedField(String lost, String added, String name, String owner);
 
   @Message(
       id = 4006,
@@ -107,14 +106,14 @@ public interface EvolutionLog extends BasicLogger {
       id = 4007,
       value =
           "This node passes on a %s without a field that another release has sent, because Java serialization drops it."
-              + " Remove the custom serial form of the class, or set the field only after the rollout")
+              + " If the field was removed on purpose, add @Removed to its class. Otherwise remove the custom serial form, or set the field only after the rollout")
   String notCarried(String type);
 
   @Message(
       id = 4008,
       value =
           "A pending delivery of bean '%s' has the fields %s, which this release lacks."
-              + " If their values are needed, deploy a release that has them, and retry any parked deliveries")
+              + " Deploy a release that has them, or that lists them in @Removed on their class, and retry any parked deliveries")
   String lostFields(String bean, List<String> fields);
 
   @Message(

@@ -131,6 +131,8 @@ class StoredValueInput extends ValueInput {
   private void compare(Class<?> type, List<String> stored, List<String> local, boolean ownForm) {
     Stream.concat(stored.stream(), local.stream())
         .filter(field -> stored.contains(field) != local.contains(field))
+        .filter(
+            field -> local.contains(field) || !ClassLayout.removedFields(type).contains(field))
         .forEach(field -> changes.accept(
             new StateSerialization.FieldChange(type, field, stored.contains(field), ownForm)));
   }

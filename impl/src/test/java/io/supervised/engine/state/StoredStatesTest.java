@@ -123,9 +123,11 @@ class StoredStatesTest {
   @Test
   void a_state_of_format_1_is_saved_in_format_2_with_its_unknown_fields() throws Exception {
     Release<Shop> release = new Release<>(new Shop());
-    release.restore(
-        new Snapshot(0, release.codec.encode(new Object[] {"count", 3, "other", "x"}, "state")));
-    assertThat(StateJson.show(release.take())).contains("\"count\":3", "\"other\":\"x\"");
+    release.restore(new Snapshot(
+        0,
+        release.codec.encode(
+            new Object[] {"count", 3, "customer", null, "others", null, "other", true}, "state")));
+    assertThat(StateJson.show(release.take())).contains("\"count\":3", "\"other\":true");
   }
 
   @Test

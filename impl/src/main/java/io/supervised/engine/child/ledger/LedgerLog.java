@@ -380,7 +380,7 @@ public interface LedgerLog extends BasicLogger {
       id = 4400,
       value =
           "A stored %s of class %s has the unknown fields %s and lacks %s, which would get default values."
-              + " If a field was renamed, add @FormerNames; otherwise retain the old field for another release")
+              + " If a field was renamed, add @FormerNames; if it was removed on purpose, add @Removed to its class")
   String renamedField(
       String what, String type, Collection<String> unknown, Collection<String> missing);
 
@@ -396,7 +396,7 @@ public interface LedgerLog extends BasicLogger {
       id = 4402,
       value =
           "Bean class %s has read a stored message or result without the field %s, which this release"
-              + " lacks. If the value is needed, restore the field")
+              + " lacks. If the field was removed on purpose, add @Removed to its class, so that later releases can add fields")
   void unknownField(String bean, String field);
 
   @Message(

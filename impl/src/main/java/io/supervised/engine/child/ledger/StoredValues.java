@@ -51,7 +51,7 @@ public final class StoredValues {
     /** The value was read without a field, given by class and path. */
     void unknownField(String field);
 
-    /** A stored class was read as another one, without {@code @FormerNames}. It is logged in any case. */
+    /** A stored class was read as another one, without {@code @FormerNames}.  */
     default void guessedClass(String stored, String local) {}
   }
 
@@ -242,7 +242,7 @@ public final class StoredValues {
         checkClass(written, object.shape().type(), document.sections().containsKey(UNIQUE), what);
       }
       checkFields(binder, value.getClass().getName(), what, guard);
-      binder.logGuessedClasses();
+
       binder.guessedClasses().forEach(differences::guessedClass);
       return value;
     } catch (IOException | MismatchException unreadable) {
@@ -271,7 +271,7 @@ public final class StoredValues {
   private void checkFields(
       TreeBinder binder, String type, String what, Consumer<List<String>> guard) {
     Collection<String> unknown = binder.unknownFields().values();
-    if (!unknown.isEmpty() && !binder.missingFields().isEmpty()) {
+    if (binder.hasReplacedFields()) {
       throw new SerializationException(
           LedgerLog.LOG.renamedField(what, type, unknown, binder.missingFields().values()),
           type,

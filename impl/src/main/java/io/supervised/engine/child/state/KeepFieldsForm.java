@@ -33,7 +33,9 @@ final class KeepFieldsForm implements StateForm {
         Stream.of(fields).map(field -> BeanSchema.name(field.getName(), field)).toList();
     schema = new BeanSchema(
         type,
-        Shape.of(NodeKind.OBJECT, KEEP).withFields(names),
+        Shape.of(NodeKind.OBJECT, KEEP)
+            .withFields(names)
+            .withRemoved(ClassLayout.removedFields(type)),
         Stream.of(fields).map(DeclaredType.of(type)::typeOf).toList());
     lastRoot = schema.root();
   }

@@ -197,12 +197,12 @@ record StateDecoder(StateRules rules, StateSerialization serialization, boolean 
     }
     Map<Integer, @Nullable Object> values =
         binder.bind(root, target.root(), target.types(), target.initial());
-    binder.logGuessedClasses();
+    binder.refuseRenames();
     return new Decoded(
         values,
         version,
         stored,
-        binder.unknownFields().isEmpty() ? null : UnknownValues.of(root),
+        binder.hasUnknownValues() ? UnknownValues.of(root) : null,
         document.sections(),
         binder.unknownFields(),
         binder.missingFields(),

@@ -184,7 +184,7 @@ public final class CallValues implements FieldFormat {
       @Nullable Object[] values = binder.bindAsWritten(root).values().toArray();
       if (!binder.guessedClasses().isEmpty()) {
         throw new MismatchException("this node lacks " + binder.guessedClasses().keySet());
-      } else if (!binder.unknownFields().isEmpty() && !binder.missingFields().isEmpty()) {
+      } else if (binder.hasReplacedFields()) {
         throw new MismatchException(
             "it has the fields " + binder.unknownFields().values() + ", but this node needs "
                 + binder.missingFields().values());

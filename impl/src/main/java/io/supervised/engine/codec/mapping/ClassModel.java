@@ -76,6 +76,7 @@ public final class ClassModel {
     } else {
       shape = byField
           ? new Shape(NodeKind.OBJECT, name, names(stored ? sample : null), relatives(type))
+              .withRemoved(ClassLayout.removedFields(type))
           : Shape.of(NodeKind.SERIALIZED, type.getName());
     }
   }

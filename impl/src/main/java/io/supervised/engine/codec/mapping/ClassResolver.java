@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Finds the class of this release for a stored object or enum constant. Only allowed classes are considered. */
 record ClassResolver(BeanSchema schema, StateSerialization serialization) {
-  /** Tries the stored name, former names, the simple name, and finally the structure. */
+  /** Tries the stored name, former names, the simple name, and finally the declared class itself. The fields never choose among subclasses, because a new one may mean something else. */
   Optional<ClassModel> resolve(Shape stored, Class<?> declared) {
     Stream<Class<?>> named = stored.type().all().flatMap(name -> serialization.load(name).stream());
     return fitting(named, stored, declared)
@@ -23,8 +23,9 @@ record ClassResolver(BeanSchema schema, StateSerialization serialization) {
         .or(() -> only(candidates(stored, declared)
             .filter(model -> simple(model.shape().type()).matches(simple(stored.type()))
                 && !isRelative(stored, model))))
-        .or(() -> only(fitting(ClassModel.withPermitted(declared), stored, declared)
-            .filter(model -> isRenamed(stored, model, declared))));
+        .or(() -> fitting(Stream.of(declared), stored, declared)
+            .filter(model -> isRenamed(stored, model))
+            .findFirst());
   }
 
   /** Whether neither its name nor {@code @FormerNames} connects a resolved class with the stored one. */
@@ -57,17 +58,12 @@ record ClassResolver(BeanSchema schema, StateSerialization serialization) {
     return stored.relatives().contains(ClassModel.nameHash(model.type()));
   }
 
-  private static boolean isRenamed(Shape stored, ClassModel model, Class<?> declared) {
+  private static boolean isRenamed(Shape stored, ClassModel model) {
     List<Name> local = model.shape().fields();
-    long common = stored.fields().stream()
-        .filter(field -> local.stream().anyMatch(field::matches))
-        .count();
-    if (isRelative(stored, model)) {
-      return false;
-    } else if (model.type() == declared) {
-      return common > 0 || local.isEmpty() || stored.fields().isEmpty();
-    }
-    return common > 0 && common == local.size() && common == stored.fields().size();
+    return !isRelative(stored, model)
+        && (local.isEmpty()
+            || stored.fields().isEmpty()
+            || stored.fields().stream().anyMatch(field -> local.stream().anyMatch(field::matches)));
   }
 
   private static Name simple(Name name) {

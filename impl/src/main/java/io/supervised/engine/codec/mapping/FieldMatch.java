@@ -5,6 +5,7 @@ import io.supervised.engine.codec.tree.Shape;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,8 @@ final class FieldMatch {
   private final Shape merged;
   private final int unknown;
   private final List<String> missing = new ArrayList<>();
+  private final List<Integer> added = new ArrayList<>();
+  private final BitSet removed = new BitSet();
 
   /**
    * Throws a {@link MismatchException} if it is not certain to which class a stored value belongs.
@@ -60,6 +63,10 @@ final class FieldMatch {
     });
     for (int target = 0; target < local.fields().size(); target++) {
       matchFormerName(stored, local.fields().get(target), target);
+    }
+    for (int at = 0; at < targets.length; at++) {
+      removed.set(
+          at, targets[at] < 0 && local.isRemoved(declared(stored.fields().get(at))));
     }
     order = IntStream.range(0, targets.length)
         .boxed()
@@ -147,7 +154,12 @@ final class FieldMatch {
           .filter(
               at -> targets[at] < 0 && declared(stored.fields().get(at)).matches(declared(field)))
           .findFirst()
-          .ifPresentOrElse(at -> targets[at] = target, () -> missing.add(field.current()));
+          .ifPresentOrElse(at -> targets[at] = target, () -> {
+            missing.add(field.current());
+            if (!stored.isRemoved(declared(field))) {
+              added.add(target);
+            }
+          });
     }
   }
 
@@ -156,9 +168,24 @@ final class FieldMatch {
     return targets[stored];
   }
 
+  /** Whether either side has a field that the other lacks. */
+  boolean differs() {
+    return unknown > 0 || !missing.isEmpty();
+  }
+
   /** The local fields without a stored value. */
   List<String> missing() {
     return missing;
+  }
+
+  /** The indexes of the {@link #missing} fields, except for those that the writer has declared as removed. */
+  List<Integer> added() {
+    return added;
+  }
+
+  /** Whether this release declares a stored field as removed. */
+  boolean isRemoved(int stored) {
+    return removed.get(stored);
   }
 
   /** Gives a node the names and order of this release, followed by its unknown fields. */

@@ -2,6 +2,7 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.stub.MethodCode;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -76,14 +77,28 @@ final class FrameBinder {
       }
       if (schema.isStored()
           && !edited
-          && !change.ownForm()
-          && (change.removed() || (frame.isShared() && !change.type().isRecord()))) {
+          && (change.ownForm()
+              ? isRenamed(change, changes)
+              : change.removed() || (frame.isShared() && !change.type().isRecord()))) {
         throw new MismatchException("'" + path + "' is stored with Java serialization, which would "
             + (change.removed() ? "drop the value of " : "not initialize the new field ")
-            + change.path());
+            + change.path()
+            + (change.removed()
+                ? ". If the field was removed on purpose, add @Removed to its class"
+                : ""));
       }
     }
     return values;
+  }
+
+  /** Whether a class with its own serial form has replaced a field, and does not read the stored fields to convert them. */
+  private static boolean isRenamed(
+      StateSerialization.FieldChange change, List<StateSerialization.FieldChange> all) {
+    return change.removed()
+        && all.stream().anyMatch(other -> other.type() == change.type() && !other.removed())
+        && MethodCode.of(change.type(), "readObject(Ljava/io/ObjectInputStream;)V").stream()
+            .flatMap(code -> code.instructions().stream())
+            .noneMatch(step -> MethodCode.invoked(step).contains("GetField"));
   }
 
   /** Otherwise a {@code Map<Long, ?>} could have {@code Integer} keys, which no lookup finds. */

@@ -29,6 +29,14 @@ final class ObjectBinder {
   final Map<String, String> missing = new TreeMap<>();
   final Map<String, String> guessed = new TreeMap<>();
   boolean hasUnknownValues;
+
+  /** Whether a field is {@link #missing} that the writer has not declared as removed. */
+  boolean hasAddedFields;
+
+  /** Null while no object of a stored value differs. */
+  @Nullable
+  RenameCheck renames;
+
   private final TreeBinder binder;
   private final BeanSchema schema;
   private final StateSerialization serialization;
@@ -225,7 +233,7 @@ final class ObjectBinder {
         FieldPath field = path.at(at);
         if (target < 0) {
           hasUnknownValues = true;
-          if (!CarriedFields.MARK.equals(name.initial())) {
+          if (isUnknown(at)) {
             unknown.computeIfAbsent(name.current(), first -> field.toString());
           }
         } else if (binder.leadsToCycle(stored) == (step >= count)) {
@@ -240,6 +248,12 @@ final class ObjectBinder {
       return null;
     }
 
+    private boolean isUnknown(int stored) {
+      return match.target(stored) < 0
+          && !match.isRemoved(stored)
+          && !CarriedFields.MARK.equals(node.shape().fields().get(stored).initial());
+    }
+
     @Override
     void accept(@Nullable Object value) throws IllegalAccessException {
       set(match.target(step % node.values().length), value);
@@ -248,10 +262,41 @@ final class ObjectBinder {
     @Override
     Object finish() throws ReflectiveOperationException {
       for (String field : match.missing()) {
-        missing.computeIfAbsent(field, name -> parent == null ? name : parent + "." + name);
+        missing.computeIfAbsent(field, this::pathOf);
+      }
+      hasAddedFields |= !match.added().isEmpty();
+      if (match.differs() && schema.isStored()) {
+        compareFields();
       }
       match.normalize(node);
       return result();
+    }
+
+    private String pathOf(String field) {
+      return parent == null ? field : parent + "." + field;
+    }
+
+    private void compareFields() {
+      if (renames == null) {
+        renames = new RenameCheck(new ClassResolver(schema, serialization));
+      }
+      List<Name> stored = node.shape().fields();
+      String owner = parent == null ? schema.bean().getName() : local.type().current();
+      renames.compare(
+          IntStream.range(0, stored.size())
+              .filter(at -> isUnknown(at) && !node.shape().isRemoved(stored.get(at)))
+              .mapToObj(at -> new RenameCheck.Lost(
+                  stored.get(at).current(),
+                  pathOf(stored.get(at).current()),
+                  owner,
+                  node.values()[at]))
+              .toList(),
+          match.added().stream()
+              .map(at -> new RenameCheck.Added(
+                  local.fields().get(at).current(),
+                  pathOf(local.fields().get(at).current()),
+                  types.get(at)))
+              .toList());
     }
   }
 

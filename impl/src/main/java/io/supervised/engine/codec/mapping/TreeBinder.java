@@ -1,6 +1,5 @@
 package io.supervised.engine.codec.mapping;
 
-import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.Binding.Slot;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * {@link WrapperBinder} or {@link FrameBinder}.
  */
 public final class TreeBinder {
-  private final BeanSchema schema;
+
   private final boolean edited;
   private final ContainerBinder containers;
   private final ObjectBinder objects;
@@ -58,7 +57,7 @@ public final class TreeBinder {
       StateSerialization serialization,
       boolean edited,
       Map<ObjectBinder.PlanKey, ObjectBinder.Plan> plans) {
-    this.schema = schema;
+
     this.edited = edited;
     this.carried = serialization.codec().carried();
     this.objects = new ObjectBinder(this, schema, serialization, edited, plans);
@@ -105,17 +104,24 @@ public final class TreeBinder {
     return objects.guessed;
   }
 
-  /** Logs each guessed class once for the bean. */
-  public void logGuessedClasses() {
-    String bean = schema.bean().getName();
-    objects.guessed.forEach((stored, local) -> {
-      if (schema.isFirst(stored)) {
-        EvolutionLog.LOG.guessedClass(bean, stored, local);
-      }
+  /** Whether the tree has values without a field, including those of fields that are declared as removed. */
+  public boolean hasUnknownValues() {
+    return objects.hasUnknownValues;
+  }
+
+  /** Whether the tree has both an unknown field and a new one, anywhere and of any types. */
+  public boolean hasReplacedFields() {
+    return !objects.unknown.isEmpty() && objects.hasAddedFields;
+  }
+
+  /** Throws a {@link MismatchException} if a value of the bound tree may belong to a field that begins without one. */
+  public void refuseRenames() {
+    Optional.ofNullable(objects.renames).flatMap(RenameCheck::finding).ifPresent(finding -> {
+      throw new MismatchException(finding);
     });
   }
 
-  /** For the name of each stored field that this release lacks, the first path at which it occurs. */
+  /** For the name of each stored field that this release lacks and does not declare as removed, the first path at which it occurs. */
   public Map<String, String> unknownFields() {
     return objects.unknown;
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.codec.reflect;
 
+import io.supervised.Removed;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -85,5 +86,13 @@ public final class ClassLayout {
   /** The fields that a class and its superclasses declare, its own first. */
   public static Stream<Field> declaredFields(Class<?> type) {
     return hierarchy(type).stream().flatMap(each -> Stream.of(each.getDeclaredFields()));
+  }
+
+  /** The fields that a class and its superclasses declare as {@link Removed}. */
+  public static List<String> removedFields(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, at -> at != null, Class::getSuperclass)
+        .flatMap(at -> Stream.ofNullable(at.getAnnotation(Removed.class)))
+        .flatMap(removed -> Stream.of(removed.value()))
+        .toList();
   }
 }

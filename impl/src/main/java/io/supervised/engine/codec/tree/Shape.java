@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Describes all nodes of one type. A document stores each shape once. Immutable.
  *
  * @param relatives hashes of the simple names of the superclasses and sealed siblings; the writer knew these as other
- *     classes, so none is a rename
+ *     classes, so none is a rename. The negative ones stand for {@linkplain #withRemoved removed fields}.
  * @param hash that of the encoded form, which alone decides on equality
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified, and compared by content
@@ -36,6 +36,33 @@ public record Shape(
 
   public Shape withFields(List<Name> other) {
     return other.equals(fields) ? this : new Shape(kind, type, other, relatives);
+  }
+
+  /** Records fields that the writer knows and does not have, so that a reader takes none of them for a rename. */
+  public Shape withRemoved(List<String> names) {
+    return names.stream().allMatch(this::isRemoved)
+        ? this
+        : new Shape(
+            kind,
+            type,
+            fields,
+            Stream.concat(relatives.stream(), names.stream().map(Shape::removal))
+                .distinct()
+                .sorted()
+                .toList());
+  }
+
+  /** Whether a field is {@linkplain #withRemoved removed} under one of its names. */
+  public boolean isRemoved(Name field) {
+    return field.all().anyMatch(this::isRemoved);
+  }
+
+  private boolean isRemoved(String field) {
+    return relatives.contains(removal(field));
+  }
+
+  private static int removal(String field) {
+    return field.hashCode() | Integer.MIN_VALUE;
   }
 
   /** The index of a field, or -1. */

@@ -82,7 +82,12 @@ public final class UnknownValues {
     old.shape().fields().stream().skip(old.known()).map(naming).forEach(fields::add);
     @Nullable Object[] values = Arrays.copyOf(node.values(), known + unknown);
     System.arraycopy(old.values(), old.known(), values, known, unknown);
-    node.set(old.shape().withFields(fields), values, unknown);
+    List<String> retained = fields.stream()
+        .skip(known)
+        .filter(field -> !CarriedFields.MARK.equals(field.initial()))
+        .map(Name::current)
+        .toList();
+    node.set(old.shape().withFields(fields).withRemoved(retained), values, unknown);
   }
 
   /** An unknown value may refer to a known object, which has a new node. Copies, so that a failed snapshot leaves the old tree intact. */

@@ -106,9 +106,13 @@ final class GeneratedSchema {
   private Generated object(int depth) {
     Member id = new Member("", "long", "id", "s");
     List<List<Member>> fields = List.of(new ArrayList<>(List.of(id)), new ArrayList<>(List.of(id)));
+    List<String> removed = new ArrayList<>();
     for (int field = 2 + random.nextInt(3); field > 0; field--) {
       Generated type = any(depth);
       int change = random.nextInt(5);
+      if (change == 1) {
+        removed.add("\"f" + field + "\"");
+      }
       for (int release = 0; release < 2; release++) {
         boolean renamed = change == 2 && release == 1;
         if (change != release) {
@@ -125,6 +129,7 @@ final class GeneratedSchema {
     Collections.shuffle(fields.get(1), random);
     String name = "T" + names++;
     List<String> types = List.of(name, random.nextBoolean() ? name : name + "Renamed");
+    members.get(1).append("@Removed({" + String.join(", ", removed) + "}) ");
     for (int release = 0; release < 2; release++) {
       members.get(release).append(declaration(types.get(release), fields.get(release)));
     }

@@ -65,6 +65,7 @@ class StateEvolutionTest {
 
     sealed interface Payment {}
 
+    @FormerNames("Card")
     record Credit(int cents) implements Payment {}
 
     @Keep
