@@ -56,6 +56,8 @@ public class RollingDeploymentTest {
         public enum Tier { BASIC <<|, GOLD>> }
         public record Address(String city <<|, String zip>>) {}
         public record Note(String text <<, int urgency|>>) {}
+        <<|@Removed("fax")>> public record Card(<<String fax|String mail>>) {}
+        public record Rating(int stars <<|, int votes>>) {}
         public record Letter(Address to) {}
         public record Moved(Address to) {}
         <<|public record Bonus(int points) {}>>
@@ -92,6 +94,9 @@ public class RollingDeploymentTest {
           public boolean blocks(List< <<Integer|Long>> > ids) { return ids.contains(<<7|7L>>); }
           public String route(<<String from, String to|String to, String from>>) { return from + to; }
           public Quote quote() { return new Quote("book" <<, 12|>>); }
+          public Rating rating() { return new Rating(4 <<|, 31>>); }
+          public void mail() { self.remind("card", Duration.ZERO, new Card("0815")); }
+          @Receive public void on(Card card) { <<throw new NotExecutedException("an outage");|calls += 20;>> }
           <<|@UnitOfWork>> public void fail(Child<Offer> other) { other.call(Offer::visit); throw new IllegalArgumentException(); }
           public void save(Address value) { address = value; }
           @ReadOnly public Address address() { return address; }
@@ -109,6 +114,7 @@ public class RollingDeploymentTest {
           public void locate(Address address) {}
           public void note(Note note) {}
           public Quote quote() { return new Quote("book" <<, 12|>>); }
+          public Rating rating() { return new Rating(4 <<|, 31>>); }
           <<|public void calibrate() {}>>
         }
         @Supervised(autoStart = false) public static class Branch {
@@ -130,6 +136,9 @@ public class RollingDeploymentTest {
             case "route": return offers.get(id).route(<<"a", "b"|"b", "a">>);
             case "quote": return offers.get(id).quote().toString();
             case "probe-quote": return node.child(Probe.class, id).call(Probe::quote).toString();
+            case "rating": return offers.get(id).rating().toString();
+            case "probe-rating": return node.child(Probe.class, id).call(Probe::rating).toString();
+            case "mail": offers.get(id).mail(); return id;
             case "fail": offers.get(id).fail(offers.child("credited")); return id;
             case "save": offers.get(id).save(oslo()); return id;
             case "copy": offers.get(id).save(offers.get("saved").address()); return id;
@@ -229,10 +238,11 @@ public class RollingDeploymentTest {
           List.of("method", "component", "constant", "watched", "rewarded", "locked")) {
         assertThat(old.ask("visit", id)).isEqualTo(1);
       }
-      for (String id : List.of("blocks", "route", "fail", "credited", "saved", "copy")) {
+      for (String id : List.of("blocks", "route", "fail", "credited", "saved", "copy", "rating")) {
         old.ask("offer", id);
       }
       old.ask("postpone", "note");
+      old.ask("mail", "card");
       Node next = start("next", second);
       aChangedMeaningMovesTheChild(old, next);
       anOldNodePassesOnNewFields(old, next);
@@ -268,6 +278,9 @@ public class RollingDeploymentTest {
       assertThat(next.ask("calls", "note"))
           .as("a message that would lose a field")
           .isEqualTo(0);
+      await("a message whose field is declared as removed")
+          .atMost(SOON)
+          .until(() -> next.ask("calls", "card").equals(20));
       stop(peer);
       next.ask("postpone", "letter");
 
@@ -318,10 +331,15 @@ public class RollingDeploymentTest {
 
     assertThatThrownBy(() -> old.ask("probe-quote", "probe@next"))
         .hasMessageContainingAll("SUPV02155", "price");
+
+    assertThat(next.ask("rating", "rating")).isEqualTo("Rating[stars=4, votes=31]");
+    assertThat(old.ask("rating", "rating")).isEqualTo("Rating[stars=4]");
+    assertThatThrownBy(() -> next.ask("probe-rating", "probe@old"))
+        .hasMessageContainingAll("SUPV02155", "votes");
   }
 
   private static void anOldNodePassesOnNewFields(Node old, Node next) throws Exception {
-    assertThat(next.ask("saved", "copy")).isEqualTo("null");
+    assertThat(next.ask("calls", "copy")).isEqualTo(1);
     next.ask("save", "saved");
     old.ask("copy", "saved");
     old.ask("copy", "copy");
@@ -413,6 +431,9 @@ public class RollingDeploymentTest {
     assertThat(next.ask("address", "method")).isEqualTo(OSLO);
     assertThat(back.ask("address", "component")).isEqualTo("Address[city=Oslo]");
     assertThat(next.ask("address", "component")).as("a retained value").isEqualTo(OSLO);
+    assertThatThrownBy(() -> next.ask("locate", "probe@back"))
+        .isExactlyInstanceOf(NotExecutedException.class)
+        .hasMessageContainingAll("SUPV02151", "zip");
   }
 
   private Node start(String name, ClassLoader release) throws ReflectiveOperationException {

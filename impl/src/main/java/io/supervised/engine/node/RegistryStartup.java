@@ -8,6 +8,7 @@ import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.core.member.Member;
+import io.supervised.engine.node.application.RenamedBeans;
 import io.supervised.engine.node.health.StoreKindCheck;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
@@ -62,6 +63,7 @@ record RegistryStartup(
 
   /** To be called before this node contacts the members. Returns the result for {@link #open}. */
   Optional<Restored> restore() throws InterruptedException {
+    segments.holdChildren(true);
     AtomicReference<@Nullable ImportTarget> map = new AtomicReference<>();
     trackReplicas(() -> requireNonNull(map.get(), "not open"));
     Optional<Store> store = configuration.cluster().store();
@@ -167,7 +169,7 @@ record RegistryStartup(
     return guard;
   }
 
-  /** To be called by a member; opens the data unless {@link #restore} has. */
+  /** To be called by a member; opens the data unless {@link #restore} has, and lets children start. */
   void open(Optional<Restored> restored) throws InterruptedException {
     if (!registry.isOpen()) {
       start(data -> {});
@@ -184,6 +186,14 @@ record RegistryStartup(
     } catch (RuntimeException gridBusy) {
       EngineLog.LOG.marksNotPublished(nodeName, gridBusy);
     }
+    progress.begin("comparing its beans with the stored states");
+    new RenamedBeans(
+            segments.beans().values(),
+            new RegistryLookup(registry, segments::homeOf),
+            segments.stateCodec(),
+            configuration.cluster().store().isPresent())
+        .check(loop.state());
+    segments.holdChildren(false);
   }
 
   private ImportTarget start(Consumer<ImportTarget> started) {

@@ -2,10 +2,12 @@ package io.supervised.engine.node;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.node.application.ApplicationMarker;
 import io.supervised.engine.node.application.MemberComparison;
+import io.supervised.engine.node.application.ReleaseHistory;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.schedule.NodeLifecycle;
@@ -34,8 +36,12 @@ record RolloutWiring(
 
   void install(
       ChildOperations own, List<DeclaredChild> declared, AddedChildren added, Executor internal) {
-    ClusterRollout rollout =
-        new ClusterRollout(loop::state, configuration.placement(), own, internal);
+    ClusterRollout rollout = new ClusterRollout(
+        loop::state,
+        configuration.placement(),
+        own,
+        internal,
+        (one, other) -> ReleaseHistory.in(lookup.registry()).precedes(one, other));
     host.setRollout(rollout);
     stateCodec.carried().enable(rollout::hasSeveralReleases, type -> {
       throw new SerializationException(EvolutionLog.LOG.notCarried(type), type, "value");
@@ -63,7 +69,8 @@ record RolloutWiring(
         () -> labelled.check(segments.inventory()::wanted));
     lifecycle.reports(labelled::problems);
 
-    UnclaimedStates unclaimed = new UnclaimedStates(loop::state, lookup);
+    UnclaimedStates unclaimed = new UnclaimedStates(
+        loop::state, lookup, BeanNames.removed(segments.beans().values()));
     lifecycle.everyBlocking(UnclaimedStates.INTERVAL, unclaimed::check);
     lifecycle.reports(unclaimed::problems);
   }

@@ -230,16 +230,9 @@ public interface OperationLog extends BasicLogger {
       id = 2151,
       value =
           "Node '%s' runs release %s, which does not understand what the child has received (%s), and the child cannot move to release %s."
-              + " It may be bound to its node, be needed here by other callers, or find no node of that release. Retry after the rollout")
+              + " It may be bound to its node, be needed here by other callers, or find no node of that release. Retry after the rollout."
+              + " If a field was removed on purpose, list it in @Removed on its class")
   String otherRelease(String node, String own, String what, String other);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 2152,
-      value =
-          "A child of bean '%s' has run a call of release %s without fields that the newer release %s has removed: %s."
-              + " If the values are needed, restore the fields. This is logged once for each bean and membership")
-  void removedField(String bean, String caller, String own, String what);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -257,16 +250,8 @@ public interface OperationLog extends BasicLogger {
   @Message(
       id = 2155,
       value = "A child of bean '%s' cannot move to the release of its caller, and on this node %s."
-          + " If callers rely on that, spread the change over two releases")
+          + " Retry after the rollout, or spread the change over two releases")
   String weakerMethod(String bean, String what);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 2156,
-      value =
-          "A caller of the newer release %s gets a default value or an error, because on this node %s."
-              + " Rely on a new field of a result only after the rollout. This is logged once for each method and membership")
-  void defaultInResult(String caller, String what);
 
   @Message(
       id = 3330,
@@ -307,9 +292,17 @@ public interface OperationLog extends BasicLogger {
       id = 2100,
       value =
           "No member has a bean '%s' with state, but %d children of it have a stored state, for example '%s'. The states are retained."
-              + " If the bean was renamed, add @FormerNames; if they are obsolete, terminate the children"
+              + " If the bean was renamed, add @FormerNames; if it was removed on purpose, add @Removed(beans = ...), or terminate the children"
               + " ('supervised terminate-entities TYPE' for an entity type)")
   String unclaimed(String bean, long count, String child);
+
+  @Message(
+      id = 2101,
+      value =
+          "This node is refused, because its new bean '%1$s' would begin without state, while it lacks the bean '%2$s', whose states are"
+              + " stored, such as that of '%3$s'. The states are unchanged. If the bean was renamed, add @FormerNames(\"%2$s\") to %4$s."
+              + " If it was removed on purpose, or belongs to another service, add @Removed(beans = \"%2$s\") there")
+  String renamedBean(String added, String lacking, String child, String type);
 
   @Message(
       id = 28,

@@ -1,6 +1,7 @@
 package io.supervised.engine.child.bean;
 
 import io.supervised.FormerNames;
+import io.supervised.Removed;
 import io.supervised.Supervised;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.FormerClassNames;
@@ -9,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The names of a bean that lists {@link FormerNames}. */
@@ -60,5 +63,13 @@ public final class BeanNames {
             annotated(type).isEmpty() || FormerClassNames.simpleName(name).isEmpty())
         .map(name ->
             FormerClassNames.simpleName(name).map(BeanNames::decapitalize).orElse(name));
+  }
+
+  /** The names that any of these beans lists in {@link Removed#beans}. */
+  public static Set<String> removed(Collection<SupervisedBean> beans) {
+    return beans.stream()
+        .flatMap(bean -> Stream.ofNullable(bean.type().getAnnotation(Removed.class)))
+        .flatMap(removed -> Stream.of(removed.beans()))
+        .collect(Collectors.toSet());
   }
 }

@@ -52,7 +52,7 @@ public final class ApplicationMarker {
         || (local.ownBeans().isEmpty()
             && stored.filter(last -> !last.ownBeans().isEmpty()).isPresent());
     if (!saysLess && !stored.equals(Optional.of(local))) {
-      record(local, marker.map(entry -> entry.written().sequence()).orElse(0L));
+      write(registry, KEY, encode(local), marker);
     }
   }
 
@@ -61,12 +61,13 @@ public final class ApplicationMarker {
   }
 
   /** The time orders the markers of nodes that have not seen each other's. */
-  private void record(ApplicationIdentity application, long previous) {
+  static void write(ChildRegistry registry, String key, byte[] bytes, Optional<ChildEntry> before) {
+    long previous = before.map(entry -> entry.written().sequence()).orElse(0L);
     Version version =
         new Version(Version.NONE.grant(), Math.max(previous + 1, System.currentTimeMillis()));
     DesiredState content = new DesiredState.SavedState(
-        DesiredState.NO_OPERATION, new Snapshot(0, encode(application)).withOldestLineage());
-    registry.put(KEY, new ChildEntry(content, version, version, null));
+        DesiredState.NO_OPERATION, new Snapshot(0, bytes).withOldestLineage());
+    registry.put(key, new ChildEntry(content, version, version, null));
   }
 
   static byte[] encode(ApplicationIdentity application) {

@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ public final class ClusterRollout implements Rollout {
   private final PlacementOptions placement;
   private final ReleaseMoves moves;
   private final Executor executor;
+  private final BiPredicate<String, String> precedes;
 
   private final Set<String> moving = ConcurrentHashMap.newKeySet();
   private volatile Membership membership = new Membership(List.of());
@@ -55,7 +57,7 @@ public final class ClusterRollout implements Rollout {
     final Map<UUID, String> releases;
     final Set<Offer> offers = ConcurrentHashMap.newKeySet();
     final Set<String> boundChildren = ConcurrentHashMap.newKeySet();
-    final Set<String> warned = ConcurrentHashMap.newKeySet();
+    final Map<String, Boolean> rolledBack = new ConcurrentHashMap<>();
 
     Membership(List<Member> members) {
       this.members = members;
@@ -65,11 +67,14 @@ public final class ClusterRollout implements Rollout {
     }
   }
 
+  /** {@code precedes} tells whether one release first ran before another. It may block. */
   public ClusterRollout(
       Supplier<State> state,
       PlacementOptions placement,
       ChildOperations operations,
-      Executor executor) {
+      Executor executor,
+      BiPredicate<String, String> precedes) {
+    this.precedes = precedes;
     this.state = state;
     this.placement = placement;
     this.moves = new ReleaseMoves(operations);
@@ -217,11 +222,6 @@ public final class ClusterRollout implements Rollout {
       boolean foreign = from != null && !release.equals(own);
       if (gap == Gap.RETAINED_VALUES && !(from != null && foreign && hasOtherClasses(from))) {
         return;
-      } else if (gap == Gap.MISSING_RESULT_FIELDS && isNewer(release)) {
-        if (known.warned.add(what)) { // a new field of a result is a compatible change
-          OperationLog.LOG.defaultInResult(release, what);
-        }
-        return;
       }
       if (foreign) {
         // A caller that runs no children may have other beans than the nodes that serve it.
@@ -232,18 +232,25 @@ public final class ClusterRollout implements Rollout {
                 .sorted(Comparator.comparing(member -> !Releases.of(member).equals(release))),
             what);
       }
-      // Equal fingerprints leave out the classes that only a pattern allows.
-      boolean mayNeedField = from == null
-          || (foreign
-              ? isNewer(release)
-              : known.members.indexOf(from) > known.members.indexOf(now.self()));
-      if (gap == Gap.UNREADABLE ? foreign : gap == Gap.UNKNOWN_FIELDS && mayNeedField) {
+      if (gap == Gap.UNREADABLE
+          ? foreign
+          : gap == Gap.UNKNOWN_FIELDS && (from == null || mayNeedFields(from, what))) {
         throw refusal(release, what, false);
-      } else if (gap == Gap.UNKNOWN_FIELDS && known.warned.add(bean)) {
-        OperationLog.LOG.removedField(bean, release, own, what);
       } else if (gap == Gap.WEAKER_METHOD || gap == Gap.MISSING_RESULT_FIELDS) {
         throw new OtherReleaseException(OperationLog.LOG.weakerMethod(bean, what), false);
       }
+    }
+
+    /** False if this node runs a later release than a caller, and so has removed the fields that it lacks. */
+    private boolean mayNeedFields(Member caller, String what) {
+      String release = Releases.of(caller);
+      // Equal fingerprints leave out the classes that only a pattern allows.
+      if (release.equals(own)) {
+        return known.members.indexOf(caller) > known.members.indexOf(now.self());
+      }
+      return isNewer(release)
+          || known.rolledBack.computeIfAbsent(
+              release, _ -> lookUp(() -> precedes.test(own, release), release, what));
     }
 
     /** A stored value does not name its writer, so any other release may be the one. */

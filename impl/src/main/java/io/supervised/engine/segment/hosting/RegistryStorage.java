@@ -84,7 +84,7 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
 
   @Override
   public void load() {
-    if (!registry.isOpen()) {
+    if (!registry.isOpen() || shared.held) {
       threads.after(Backoff.BUSY.millis(), this::load); // the node is about to join
       return;
     }

@@ -66,6 +66,11 @@ public final class SegmentHost implements AutoCloseable {
     this.maintenance = new SegmentMaintenance(shared);
   }
 
+  /** While the children are held, no segment is loaded. Only a node that is starting may hold them. */
+  public void holdChildren(boolean held) {
+    shared.held = held;
+  }
+
   /** Lets a feature keep a part for each held segment. To be called before the join. */
   public <P extends SegmentPart> void addPart(Class<P> type, Function<SegmentAccess, P> factory) {
     shared.partFactories.put(type, factory);

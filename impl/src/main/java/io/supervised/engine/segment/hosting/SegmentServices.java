@@ -35,6 +35,9 @@ public final class SegmentServices {
   final FailedScans failedScans;
   final Map<Class<?>, Function<SegmentAccess, ?>> partFactories = new ConcurrentHashMap<>();
 
+  /** Whether the node has yet to pass a check that must precede the start of any child. */
+  volatile boolean held;
+
   /** Creates the components; {@code state} supplies the protocol state as of the time of the call. */
   public SegmentServices(
       SegmentPlan plan,

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -42,6 +43,7 @@ public final class UnclaimedStates {
 
   private final Supplier<State> state;
   private final RegistryLookup lookup;
+  private final Set<String> removed;
 
   private volatile Map<String, Problem> problems = Map.of();
 
@@ -54,7 +56,9 @@ public final class UnclaimedStates {
 
   private record Unclaimed(String example, long count) {}
 
-  public UnclaimedStates(Supplier<State> state, RegistryLookup lookup) {
+  /** The states of the {@code removed} beans are retained on purpose, and are not reported. */
+  public UnclaimedStates(Supplier<State> state, RegistryLookup lookup, Set<String> removed) {
+    this.removed = removed;
     this.state = state;
     this.lookup = lookup;
   }
@@ -98,10 +102,10 @@ public final class UnclaimedStates {
 
   private Map<String, Unclaimed> scan(List<Member> members) {
     RegistryListings listings = lookup.registry().listings();
-    Predicate<String> isAbsent =
-        bean -> members.stream().allMatch(member -> BeanLabels.lacks(member, bean));
-    Function<String, Boolean> isClaimed =
-        bean -> members.stream().anyMatch(member -> StateLabel.of(member, bean).isPresent());
+    Predicate<String> isAbsent = bean -> !removed.contains(bean)
+        && members.stream().allMatch(member -> BeanLabels.lacks(member, bean));
+    Function<String, Boolean> isClaimed = bean -> removed.contains(bean)
+        || members.stream().anyMatch(member -> StateLabel.of(member, bean).isPresent());
     Map<String, Boolean> claimed = new HashMap<>();
     Map<String, Unclaimed> found = new HashMap<>();
     BiConsumer<String, ChildEntry> check = (key, entry) -> beanOf(entry)

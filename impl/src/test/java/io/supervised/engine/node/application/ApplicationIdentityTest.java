@@ -157,6 +157,16 @@ class ApplicationIdentityTest {
     assertThat(ApplicationMarker.encode(app("my shop", Object.class))).isEqualTo(sample);
   }
 
+  @Test
+  void the_history_of_releases_keeps_its_format() {
+    byte[] sample = "9c01d2aa\t1f00e3b7\ncart\torder\ncart".getBytes(UTF_8);
+    ReleaseHistory history = new ReleaseHistory(
+        List.of("9c01d2aa", "1f00e3b7"), List.of(Set.of("cart", "order"), Set.of("cart")));
+
+    assertThat(ReleaseHistory.decode(sample)).isEqualTo(history);
+    assertThat(history.encode()).isEqualTo(sample);
+  }
+
   private static String conflict(
       ApplicationIdentity one, ApplicationIdentity other, boolean deliberate) {
     Optional<String> found = one.conflictWith(other, deliberate);
