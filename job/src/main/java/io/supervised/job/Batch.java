@@ -90,7 +90,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
           JobIds.inBatch(entityId, jobs.size()), new Submission(queue().encode(input), placement));
     }
     if (known.isEmpty()) {
-      queue().checkCapacity(size);
+      queue().checkAdmission(size);
     }
     queue().send(this, entity(), new Opening(size), batch -> batch.open(new Opening(size)));
     queue().create(jobs);

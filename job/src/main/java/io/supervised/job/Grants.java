@@ -132,6 +132,12 @@ final class Grants {
     return workers.values().stream().map(Worker::node).toList();
   }
 
+  /** Whether one of these nodes takes jobs. */
+  boolean hasTakerAmong(Collection<ClusterNode> members) {
+    return workers.values().stream()
+        .anyMatch(worker -> worker.limits() != null && members.contains(worker.node()));
+  }
+
   private Stream<Limits> limits() {
     return workers.values().stream().map(Worker::limits).filter(Objects::nonNull);
   }

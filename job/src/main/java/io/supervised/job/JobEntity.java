@@ -296,6 +296,11 @@ public class JobEntity implements Operable {
   }
 
   @ReadOnly
+  byte @Nullable [] input() {
+    return input;
+  }
+
+  @ReadOnly
   boolean isRunning(long permit) {
     return status == JobStatus.RUNNING && fence == permit;
   }

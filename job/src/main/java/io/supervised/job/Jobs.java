@@ -73,6 +73,7 @@ public class Jobs {
             local.definitions().values().stream()
                 .filter(definition -> definition.handler() == handler)
                 .findFirst()
-                .orElseThrow(() -> Messages.noHandler(handler))));
+                .orElseThrow(() -> Messages.noHandler(handler)),
+            local.definitions().keySet()));
   }
 }

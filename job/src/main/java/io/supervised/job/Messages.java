@@ -108,6 +108,15 @@ final class Messages {
             + "', so it cannot reach its jobs. Deploy the handler here too, and use requiredLabels to keep its jobs off this node");
   }
 
+  static IllegalStateException renamedQueue(String queue, String other, Class<?> handler) {
+    return new IllegalStateException("SUPV08917: Nothing was submitted to the new queue '" + queue
+        + "', because the queue '" + other
+        + "' has unfinished jobs with such inputs, and no node runs them. If " + handler.getName()
+        + " was renamed, add name = \"" + other
+        + "\" to its @JobQueue. Otherwise cancel those jobs, or add @Removed(beans = \"" + other
+        + "\") to it");
+  }
+
   // ---- recorded with a job
 
   static String keepsLosingNodes(int losses, String node) {

@@ -19,6 +19,7 @@ import io.supervised.spi.Failures;
 import io.supervised.spi.Outbox;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -51,9 +52,11 @@ final class QueueAccess {
   private final JobValues values;
   private final JobIndex index;
   private final CapacityGuard capacity;
+  private final RenameGuard renames;
   private final Outbox outbox;
 
-  QueueAccess(Supervisor supervisor, QueueDefinition definition) {
+  /** {@code deployed} has the queues whose handlers this node has. */
+  QueueAccess(Supervisor supervisor, QueueDefinition definition, Collection<String> deployed) {
     this.supervisor = supervisor;
     this.definition = definition;
     this.values = JobValues.of(supervisor, definition.handler());
@@ -63,6 +66,7 @@ final class QueueAccess {
         () -> index.count(JobStatus.WAITING) + index.count(JobStatus.SCHEDULED),
         () -> supervisor.nodes().size(),
         System::nanoTime);
+    this.renames = new RenameGuard(supervisor, definition, values, deployed);
     this.outbox = supervisor.outbox(CommittedRequests.NAME);
   }
 
@@ -72,6 +76,7 @@ final class QueueAccess {
     this.values = queue.values;
     this.index = queue.index;
     this.capacity = queue.capacity;
+    this.renames = queue.renames;
     this.outbox = outbox;
   }
 
@@ -125,6 +130,7 @@ final class QueueAccess {
   /** A repeated submission is accepted even by a full queue. */
   void submit(String job, Submission submission) {
     checkRoles();
+    renames.check();
     if (capacity.admits(1)) {
       create(Map.of(job, submission), laneOf(submission.placement()));
     } else if (!outbox.hasSent(CommittedRequests.ofJob(job)) && readJob(job).isEmpty()) {
@@ -132,7 +138,8 @@ final class QueueAccess {
     }
   }
 
-  void checkCapacity(int further) {
+  void checkAdmission(int further) {
+    renames.check();
     if (!capacity.admits(further)) {
       throw Messages.full(name(), definition.capacity());
     }
