@@ -341,13 +341,14 @@ class FailedDeliveriesTest {
     assertThatThrownBy(() -> saver("topic").pay("stubborn", 1, 1, false))
         .isInstanceOf(OutboxFullException.class);
     saver("topic").pay("stubborn", 100, 1, true);
-    saver("topic").pay("branch-gone", 1, 4, false);
+    assertThatThrownBy(() -> saver("topic").pay("branch-gone", 1, 1, false))
+        .isInstanceOf(OutboxFullException.class);
     saver("topic").pay("listener", 1, 3, false);
 
     awaitBalance("listener", 3);
-    awaitBalance("topic", -13);
+    awaitBalance("topic", -9);
     assertThat(probe("topic").causes).singleElement().isInstanceOf(OutboxFullException.class);
-    awaitProblem("SUPV04302", "'topic'");
+
     eventually(() -> pending("topic").size() == 6);
     assertThat(operate("topic", DeliveryOperations::discardParked)).isEqualTo(2);
     assertThat(pending("topic")).hasSize(4);

@@ -26,11 +26,6 @@ record ReceiverDirectory(
     implements NodeDeliveries.Directory {
 
   @Override
-  public boolean exists(String child) {
-    return directory.exists(child);
-  }
-
-  @Override
   public boolean isPossible(String child, Class<?> type) {
     String name = localName.apply(child);
     List<SupervisedBean> candidates = beansOf(type);
@@ -38,7 +33,7 @@ record ReceiverDirectory(
     return candidates.isEmpty()
         || candidates.stream()
             .anyMatch(bean -> mayHave(bean, name) && EntityType.permits(beans, bean, name))
-        || exists(child);
+        || directory.exists(child);
   }
 
   /** The directory still lists a child that is ending, and only its holder knows of one whose first call is in progress. */
@@ -46,7 +41,7 @@ record ReceiverDirectory(
   public boolean isRevivable(String child, Class<?> type) {
     List<SupervisedBean> candidates = beansOf(type);
     return (candidates.isEmpty() || candidates.stream().anyMatch(ReceiverDirectory::createsStates))
-        && (exists(child) || operations.findBean(child).isPresent());
+        && (directory.exists(child) || operations.findBean(child).isPresent());
   }
 
   private static boolean createsStates(SupervisedBean bean) {

@@ -318,8 +318,8 @@ public final class ChildLedger {
   }
 
   /**
-   * A receiver that fails must not exhaust the outbox, or fail the calls that also serve other receivers if that can be
-   * avoided.
+   * A receiver that fails must not exhaust the outbox, or fail the calls that also serve other receivers if an
+   * {@code @Undeliverable} method can take the message.
    */
   private Backlog enqueue(Backlog backlog, PendingMessage message) {
     String receiver = message.receiver();
@@ -333,11 +333,6 @@ public final class ChildLedger {
         LedgerLog.LOG.outboxFull(child.plan().name(), receiver, backlog.countTo(receiver));
     if (failing.isPresent() && failures.hasHandler(message)) {
       return bounded(backlog, message.with(failures.undeliverable(message, full)));
-    } else if (failing.filter(Attempts::isParked).isPresent()
-        && !message.isEvent()
-        && !node.directory().exists(receiver)) {
-      node.overflows.add(child.plan().name(), 1);
-      return backlog;
     }
     throw full;
   }

@@ -64,7 +64,6 @@ public final class NodeDeliveries {
 
   /** The node's view of the receivers of messages. Methods may block and throw. */
   public interface Directory {
-    boolean exists(String child);
 
     /** False if no child of that type has the name, and no call can start one. */
     boolean isPossible(String child, Class<?> type);
@@ -94,7 +93,7 @@ public final class NodeDeliveries {
   private final Set<Throwable> unconfirmed =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
   private final LossReport droppedMessages;
-  final LossReport overflows;
+
   final LossReport evictedKeys;
   final LossReport missingPages;
   final LossReport delayed;
@@ -124,7 +123,7 @@ public final class NodeDeliveries {
     this.clock = wholeMillis.withZone(ZoneOffset.UTC);
     this.codec = codec;
     this.droppedMessages = lossReport("messages-dropped", LedgerLog.LOG::messagesDropped);
-    this.overflows = lossReport("messages-dropped", LedgerLog.LOG::overflowDropped);
+
     this.evictedKeys = lossReport("idempotency-keys-evicted", LedgerLog.LOG::keysEvicted);
     this.missingPages = lossReport("receipts-missing", LedgerLog.LOG::pagesLost);
     this.delayed = new LossReport(
@@ -351,7 +350,6 @@ public final class NodeDeliveries {
             parked(),
             delayed.problem(),
             droppedMessages.problem(),
-            overflows.problem(),
             stranded.get(),
             evictedKeys.problem(),
             missingPages.problem())
