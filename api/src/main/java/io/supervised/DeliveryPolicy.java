@@ -47,7 +47,9 @@ public @interface DeliveryPolicy {
 
   /**
    * {@return the bytes of keys and outcomes that a child retains, from 8 KiB to 128 MiB} A key with a numeric result takes about 70 bytes.
-   * Beyond the limit, the oldest keys are evicted, which the node logs and reports as a problem.
+   * Beyond the limit, the oldest keys lose their outcomes, which the node reports as a problem. A repetition of such a call does not run,
+   * and throws a {@link SupervisedException}. Once the keys alone fill the limit, at 37 bytes each, a call with a new key throws
+   * {@link OverloadedException} until one has expired. Such a child retains up to twice the limit.
    */
   int maxKeyBytes() default 2 << 20;
 

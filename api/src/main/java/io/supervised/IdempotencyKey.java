@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks the parameter that is the idempotency key of a call, with the guarantees of {@link Child#withIdempotencyKey}. It applies to
- * injected stubs, proxies and {@link Child} references; a key set on the reference takes precedence. If the argument is null, the call has no key.
+ * injected stubs, proxies and {@link Child} references; a key set on the reference takes precedence. If the call has no key because the
+ * argument is null, it throws an {@link IllegalArgumentException} and does not run.
  *
  * <pre>{@code
  * public void deposit(@IdempotencyKey String transferId, long cents) {

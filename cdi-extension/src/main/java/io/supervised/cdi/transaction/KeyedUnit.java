@@ -24,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,6 @@ public final class KeyedUnit {
   private final Method method;
   private final int keyParameter;
   private final StoredOutcomes outcomes;
-  private final AtomicBoolean calledWithoutKey = new AtomicBoolean();
 
   KeyedUnit(ClusterSupervisor supervisor, Class<?> bean, Method method) {
     this.supervisor = supervisor;
@@ -62,10 +60,7 @@ public final class KeyedUnit {
       throws Exception {
     Object given = arguments[keyParameter];
     if (given == null) {
-      if (!calledWithoutKey.getAndSet(true)) {
-        CallLog.LOG.nullKey(bean.getName(), method.getName());
-      }
-      return body.call();
+      throw CallLog.LOG.nullKey(method.getName());
     }
     CallIdentity.Keyed key = CallIdentity.Keyed.of(given.toString());
     String id = Long.toHexString(MethodTable.key(bean)) + "-" + key.digest();

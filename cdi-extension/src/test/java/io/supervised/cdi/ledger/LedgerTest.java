@@ -15,7 +15,6 @@ import io.supervised.OutboxFullException;
 import io.supervised.OverloadedException;
 import io.supervised.Reminder;
 import io.supervised.cdi.Application;
-import io.supervised.cdi.LogBook;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.MailboxTask;
@@ -163,14 +162,18 @@ class LedgerTest {
   }
 
   @Test
-  void a_null_key_does_not_protect_the_call_and_gets_one_warning() {
-    try (LogBook log = new LogBook("io.supervised.call")) {
-      Wallet wallet = wallet("keyless");
-      assertThat(List.of(wallet.add(null, 1), wallet.add(null, 1))).containsExactly(1, 2);
-      assertThat(log.lines())
-          .filteredOn(line -> line.contains("SUPV07082") && line.contains("Wallet.add"))
-          .hasSize(1);
-    }
+  void a_call_with_a_null_key_does_not_run() {
+    Wallet wallet = wallet("keyless");
+    assertThatThrownBy(() -> wallet.add(null, 1))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("SUPV07082");
+    assertThat(app.supervisor()
+            .child(Wallet.class, "keyless")
+            .withIdempotencyKey("k")
+            .proxy()
+            .add(null, 1))
+        .as("the key of a reference takes precedence")
+        .isEqualTo(1);
   }
 
   @Test
@@ -189,16 +192,18 @@ class LedgerTest {
   }
 
   @Test
-  void keys_expire_and_an_early_eviction_is_reported() {
+  void a_child_whose_keys_fill_their_limit_refuses_new_ones_until_they_expire() {
     Wallet wallet = wallet("busy");
-    IntStream.rangeClosed(1, 400).forEach(key -> wallet.add("k" + key, 1));
-    awaitProblem("SUPV03520");
+    int capacity = (16 << 10) / 37;
+    IntStream.rangeClosed(1, capacity).forEach(key -> wallet.add("k" + key, 1));
     app.supervisor().restartChild("busy");
     setClock(Duration.ofHours(23));
+    assertThatThrownBy(() -> wallet.add("further", 1))
+        .isInstanceOf(OverloadedException.class)
+        .hasMessageContaining("SUPV07222");
     assertThat(wallet.add("k250", 1)).isEqualTo(250);
-    assertThat(wallet.add("k1", 1)).isEqualTo(401);
     setClock(Duration.ofHours(25));
-    assertThat(wallet.add("k250", 1)).isEqualTo(402);
+    assertThat(wallet.add("k250", 1)).isEqualTo(capacity + 1);
   }
 
   @Test

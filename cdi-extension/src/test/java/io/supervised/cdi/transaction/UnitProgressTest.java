@@ -592,8 +592,8 @@ class UnitProgressTest {
   }
 
   @Test
-  void old_keys_are_evicted_although_each_unit_reads_first() {
-    String first = cell(left).receipt("first");
+  void old_outcomes_are_evicted_although_each_unit_reads_first() {
+    cell(left).receipt("first");
     for (int number = 0; number < 60; number++) {
       String key = "key " + number;
       units.run(() -> {
@@ -601,10 +601,11 @@ class UnitProgressTest {
         cell(left).receipt(key);
       });
     }
-    units.run(() -> {
-      cell(left).calls();
-      assertThat(cell(left).receipt("first")).isNotEqualTo(first);
-    });
+    assertThatThrownBy(() -> units.run(() -> {
+          cell(left).calls();
+          cell(left).receipt("first");
+        }))
+        .hasMessageContaining("SUPV03509");
   }
 
   @Test

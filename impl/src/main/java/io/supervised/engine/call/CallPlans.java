@@ -9,7 +9,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,6 @@ public final class CallPlans {
   private final Map<Called, CallPlan> plans = new ConcurrentHashMap<>();
   private final Map<Called, CallMode> modes = new ConcurrentHashMap<>();
   private final Map<CallPlan, String> contracts = new ConcurrentHashMap<>();
-  private final Set<CallPlan> calledWithoutKey = ConcurrentHashMap.newKeySet();
 
   /** A method, and the type through which it is called. */
   private record Called(Class<?> type, Method method) {}
@@ -66,7 +64,7 @@ public final class CallPlans {
     return declared == null ? deadline : declared;
   }
 
-  /** The key of the reference, or else the one among the arguments. */
+  /** The key of the reference, or else the one among the arguments, which must not be null. */
   @Nullable
   CallIdentity keyOf(OutgoingCall call) {
     CallIdentity key = call.headers().identity();
@@ -76,21 +74,9 @@ public final class CallPlans {
     }
     Object given = call.arguments()[plan.keyParameter()];
     if (given == null) {
-      warnOfNullKey(plan);
-      return null;
+      throw CallLog.LOG.nullKey(plan.name());
     }
     return CallIdentity.Keyed.of(given.toString());
-  }
-
-  /** Warns once for each method, since an application may pass null on purpose. */
-  private void warnOfNullKey(CallPlan plan) {
-    if (calledWithoutKey.add(plan)) {
-      plans.forEach((called, known) -> {
-        if (known.equals(plan)) {
-          CallLog.LOG.nullKey(called.type().getName(), called.method().getName());
-        }
-      });
-    }
   }
 
   /** Whether a class is annotated as a supervised bean, but is not deployed as one. */

@@ -1,6 +1,7 @@
 package io.supervised.faults.combination.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.DeliveryPolicy;
 import io.supervised.IdempotencyKey;
@@ -18,10 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** An entity keeps no more keys than its limit allows, by whichever route they arrive. */
+/** An entity keeps no more outcomes than its limit allows and runs no key twice, by whichever route they arrive. */
 public final class KeyLimits implements Feature {
-  private static final int MAX_KEY_BYTES = 8 << 10;
-  private static final int RESULT_BYTES = 3 << 10;
+  private static final int MAX_KEY_BYTES = 64 << 10;
+  private static final int RESULT_BYTES = 24 << 10;
 
   /** Each route has its own printer, so that none cleans up for another. */
   public enum Route {
@@ -93,9 +94,9 @@ public final class KeyLimits implements Feature {
         assertThat(print(audit.bank(), route, keys.get(keys.size() - 1)))
             .as("the result for the newest key by " + route)
             .isEqualTo(keys.size());
-        assertThat(print(audit.bank(), route, keys.get(0)))
+        assertThatThrownBy(() -> print(audit.bank(), route, keys.get(0)))
             .as("the result for the oldest of %d keys by %s", keys.size(), route)
-            .isGreaterThan(1);
+            .hasMessageContaining("SUPV03509");
       }
     }
   }
@@ -107,6 +108,6 @@ public final class KeyLimits implements Feature {
 
   @Override
   public Set<String> warnings() {
-    return Set.of("SUPV03520"); // keys were evicted
+    return Set.of("SUPV03520"); // outcomes were evicted
   }
 }

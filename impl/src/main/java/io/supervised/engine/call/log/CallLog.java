@@ -266,13 +266,12 @@ public interface CallLog extends BasicLogger {
               + " of the problem state-unavailable, and retry")
   StateUnavailableException noReplica(String node);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7082,
       value =
-          "%s.%s() was called with null as its @IdempotencyKey, so a repetition of that call runs"
-              + " again. Pass a key, or reject requests without one. This is logged once for each method")
-  void nullKey(String type, String method);
+          "%s() did not run, because its @IdempotencyKey is null, which cannot identify a repetition. Reject requests"
+              + " without a key, or pass UUID.randomUUID() for one that is never repeated")
+  IllegalArgumentException nullKey(String method);
 
   @Message(
       id = 2700,

@@ -13,6 +13,7 @@ import io.supervised.engine.child.ledger.ReceiptArchive;
 import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.RecentReceipts;
 import io.supervised.engine.child.ledger.StoredOutcomes;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
@@ -54,7 +55,8 @@ public final class ChildReceipts {
     node.warnIfKeysPostponeExpiry(child.bean());
     StoredOutcomes outcomes = node.outcomes(child.bean().type());
     long expiry = keyExpiry();
-    Optional<Receipt> earlier = findKey(key);
+    ReceiptArchive archive = archive(ReceiptKind.KEY);
+    Optional<Receipt> earlier = findKey(archive, key);
     if (earlier.isPresent()) {
       keeper.replication().writeAndAwait(); // the first call may not have been acknowledged
       if (!outcomes.repeats(earlier.get(), method, arguments)) {
@@ -67,6 +69,9 @@ public final class ChildReceipts {
         throw new InvocationTargetException(
             Refusals.afterEffect(name(), stored.getTargetException()));
       }
+    }
+    if (!archive.hasRoom(log(ReceiptKind.KEY), now())) {
+      throw ChildLog.LOG.keysFull(name(), node.rules(child.bean().type()).maxKeyBytes());
     }
     long fingerprint = outcomes.fingerprint(method, arguments);
     return commit.with(new CallReceipt() {
@@ -92,9 +97,11 @@ public final class ChildReceipts {
 
   /** Empty if the key is unknown or has expired. May block and throw. */
   public Optional<Receipt> findKey(UUID key) {
-    return archive(ReceiptKind.KEY)
-        .find(log(ReceiptKind.KEY), key)
-        .filter(receipt -> receipt.time() >= keyExpiry());
+    return findKey(archive(ReceiptKind.KEY), key);
+  }
+
+  private Optional<Receipt> findKey(ReceiptArchive archive, UUID key) {
+    return archive.find(log(ReceiptKind.KEY), key).filter(receipt -> receipt.time() >= keyExpiry());
   }
 
   /** Adds a receipt that no call has, with a number as its check. It counts and expires as a key does. */
@@ -217,12 +224,9 @@ public final class ChildReceipts {
       keeper.replication().await(keeper.amend(ledger -> ledger.with(kind, log)));
     }
 
-    /** A forgotten sender needs no report, because its doubtful messages are refused. */
     @Override
-    public void evicted(int receipts) {
-      if (kind == ReceiptKind.KEY) {
-        node.evictedKeys.add(name(), receipts);
-      }
+    public void evicted(int outcomes) {
+      node.evictedKeys.add(name(), outcomes);
     }
 
     @Override

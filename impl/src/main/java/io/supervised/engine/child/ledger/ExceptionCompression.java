@@ -11,7 +11,7 @@ import java.util.zip.DeflaterInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
-/** Compresses a stored exception to about the size of a stored result, so that declined calls do not evict the other keys. */
+/** Compresses a stored exception to about the size of a stored result, so that declined calls do not evict the other outcomes. */
 final class ExceptionCompression {
   /** The class descriptors and empty fields that every serialized exception has. Part of the stored format. */
   private static final byte[] DICTIONARY =

@@ -19,6 +19,9 @@ import java.util.UUID;
 public record Receipt(UUID id, long time, long check, ByteBuffer outcome) {
   private static final int HEADER = 4 * Long.BYTES + Integer.BYTES;
 
+  /** The size of a key without a result. */
+  static final int BARE_BYTES = HEADER + 1;
+
   int size() {
     return HEADER + outcome.limit();
   }

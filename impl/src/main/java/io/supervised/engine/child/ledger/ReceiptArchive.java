@@ -3,6 +3,7 @@ package io.supervised.engine.child.ledger;
 import io.supervised.engine.base.limit.Threshold;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
@@ -19,6 +20,12 @@ import java.util.UUID;
 public final class ReceiptArchive {
   static final int PAGE_BYTES = 3 << 10;
 
+  /** Bounds the keys that one compaction writes again, and so the delay of its call. */
+  private static final int MAX_CARRIED_BYTES = 8 * PAGE_BYTES;
+
+  /** The least time between two searches for expired keys, each of which reads all pages. */
+  private static final long SEARCH_MILLIS = 1_000;
+
   /** The activation that owns the log. Methods block, and throw if they fail. */
   public interface Storage {
     /** Returns no bytes for an empty slot. */
@@ -30,8 +37,8 @@ public final class ReceiptArchive {
     /** Replicates the child's record with this log. */
     void commit(RecentReceipts log);
 
-    /** Reports receipts that were dropped before the end of their retention. */
-    void evicted(int receipts);
+    /** Reports keys that have lost their outcomes before the end of their retention. */
+    void evicted(int outcomes);
 
     void missing(int pages);
   }
@@ -57,6 +64,7 @@ public final class ReceiptArchive {
   private final BitSet usedSlots = new BitSet();
   private long bytes;
   private long forgottenUntil;
+  private long lastSearch;
 
   public ReceiptArchive(
       ReceiptKind kind, DeliveryRules rules, Storage storage, RecentReceipts log) {
@@ -89,24 +97,51 @@ public final class ReceiptArchive {
     return time <= forgottenUntil;
   }
 
-  /** Archives the tail if it is full, and drops the pages that are expired or beyond the size limit. */
+  /** Whether the keys that have not expired would stay within the size limit without their outcomes. */
+  public boolean hasRoom(RecentReceipts log, long now) {
+    long capacity = retention.maxBytes() / Receipt.BARE_BYTES;
+    if (index.size() + log.tail().length / Receipt.BARE_BYTES < capacity) {
+      return true;
+    }
+    long expiry = now - retention.millis();
+    if (Math.abs(now - lastSearch) >= SEARCH_MILLIS) {
+      lastSearch = now;
+      for (ReceiptPage page : pages) {
+        page.receipts().stream()
+            .filter(receipt -> receipt.time() < expiry)
+            .forEach(receipt -> index.remove(receipt.id(), page));
+      }
+    }
+    return index.size()
+            + log.receipts().stream().filter(each -> each.time() >= expiry).count()
+        < capacity;
+  }
+
+  /**
+   * Archives the tail if it is full, and drops the pages that are expired or beyond the size limit. A key that has not
+   * expired moves from a dropped page to a new one, without its outcome.
+   */
   public void compact(RecentReceipts log, long now) {
     long expiry = now - retention.millis();
     boolean full = log.tail().length >= Threshold.RECEIPT_PAGE_BYTES.or(PAGE_BYTES);
     if (!full && (log.chain().pages() == 0 || log.chain().newest() >= expiry)) {
       return;
     }
-    List<Receipt> archived = full ? log.receipts() : List.of();
+    List<Receipt> recent = full ? log.receipts() : List.of();
+    List<Receipt> archived = new ArrayList<>();
+    BitSet dropped = dropOldest(expiry, recent, archived);
+    archived.addAll(recent);
     storage.write(paginate(archived)); // before the record refers to them
     int slots = Math.max(log.chain().slots(), usedSlots.length());
-    long newest =
-        archived.stream().mapToLong(Receipt::time).reduce(log.chain().newest(), Math::max);
-    Map<String, byte[]> emptied = dropOldest(expiry);
+    long newest = recent.stream().mapToLong(Receipt::time).reduce(log.chain().newest(), Math::max);
     storage.commit(new RecentReceipts(
         new RecentReceipts.Chain(head(), pages.size(), slots, newest),
         forgottenUntil,
         full ? new byte[0] : log.tail()));
+    Map<String, byte[]> emptied = new LinkedHashMap<>();
+    dropped.stream().forEach(slot -> emptied.put(kind.page(slot), new byte[0]));
     storage.write(emptied); // after the record has ceased to
+    usedSlots.andNot(dropped);
   }
 
   private long head() {
@@ -131,30 +166,48 @@ public final class ReceiptArchive {
     return written;
   }
 
-  private Map<String, byte[]> dropOldest(long expiry) {
-    Map<String, byte[]> emptied = new LinkedHashMap<>();
+  /** Returns the slots of the dropped pages, and adds the keys that must survive them to {@code carried}. */
+  private BitSet dropOldest(long expiry, List<Receipt> recent, List<Receipt> carried) {
+    BitSet dropped = new BitSet();
+    long excess = bytes + recent.stream().mapToLong(Receipt::size).sum() - limit(recent.size());
     while (!pages.isEmpty()) {
       ReceiptPage page = pages.getFirst();
       List<Receipt> current = page.receipts().stream()
           .filter(receipt -> page.equals(index.get(receipt.id())))
           .toList();
-      int retained =
-          (int) current.stream().filter(receipt -> receipt.time() >= expiry).count();
-      if (retained > 0) {
-        if (bytes <= retention.maxBytes() || pages.size() == 1) {
-          break;
+      List<Receipt> retained =
+          current.stream().filter(receipt -> receipt.time() >= expiry).toList();
+      if (!retained.isEmpty()
+          && (excess <= 0
+              || recent.isEmpty()
+              || carried.size() * Receipt.BARE_BYTES >= MAX_CARRIED_BYTES)) {
+        break;
+      } else if (kind == ReceiptKind.KEY) {
+        retained.stream().map(StoredOutcomes::evict).forEach(carried::add);
+        excess += (long) retained.size() * Receipt.BARE_BYTES;
+        int outcomes = (int)
+            retained.stream().filter(each -> each.size() > Receipt.BARE_BYTES).count();
+        if (outcomes > 0) {
+          storage.evicted(outcomes);
         }
-        storage.evicted(retained);
       }
       for (Receipt receipt : current) {
         index.remove(receipt.id());
-        forgottenUntil = Math.max(forgottenUntil, receipt.time());
+        if (kind != ReceiptKind.KEY || receipt.time() < expiry) {
+          forgottenUntil = Math.max(forgottenUntil, receipt.time());
+        }
       }
       pages.removeFirst();
-      usedSlots.clear(page.slot());
+      dropped.set(page.slot());
       bytes -= page.bytes().length;
-      emptied.put(kind.page(page.slot()), new byte[0]);
+      excess -= page.bytes().length;
     }
-    return emptied;
+    return dropped;
+  }
+
+  /** At most half of the pages are bare keys, or each new receipt would make the log carry many of them forward. */
+  private long limit(int recent) {
+    long keys = kind == ReceiptKind.KEY ? index.size() + recent : 0;
+    return Math.max(retention.maxBytes(), 2 * keys * Receipt.BARE_BYTES);
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.child.ledger;
 
-/** The two receipt logs of a child. They are separate so that messages cannot evict idempotency keys. */
+/** The two receipt logs of a child. They are separate so that messages cannot take the room of idempotency keys. */
 public enum ReceiptKind {
   KEY("k"),
   SENDER("s");

@@ -73,6 +73,16 @@ public record StoredOutcomes(StoredValues values, Codec codec) {
         .flip();
   }
 
+  /** The receipt without its result or exception, in a form that every release reads as an outcome that it cannot return. */
+  static Receipt evict(Receipt receipt) {
+    if (receipt.outcome().limit() <= 1) {
+      return receipt;
+    }
+    byte tag = (byte) (UNSERIALIZABLE | (receipt.outcome().get(0) & VERSION_2));
+    return new Receipt(
+        receipt.id(), receipt.time(), receipt.check(), ByteBuffer.wrap(new byte[] {tag}));
+  }
+
   /** Returns the stored result, or throws the stored exception as reflection would. */
   public @Nullable Object replay(String child, String node, Method method, Receipt receipt)
       throws InvocationTargetException {
@@ -86,7 +96,12 @@ public record StoredOutcomes(StoredValues values, Codec codec) {
           throw new InvocationTargetException(thrown);
         }
         case UNFINISHED -> throw LedgerLog.LOG.unfinished(child);
-        default -> throw LedgerLog.LOG.noResult(child, new String(content(receipt), UTF_8));
+        default ->
+          throw LedgerLog.LOG.noResult(
+              child,
+              receipt.outcome().limit() == 1
+                  ? "it was evicted at @DeliveryPolicy(maxKeyBytes)"
+                  : new String(content(receipt), UTF_8));
       };
     } catch (SerializationException unreadable) {
       throw LedgerLog.LOG.noResult(child, String.valueOf(unreadable.getMessage()));

@@ -3,6 +3,7 @@ package io.supervised.engine.child.log;
 import io.supervised.ClusterNode;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.OverloadedException;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.SupervisedException;
 import io.supervised.Token;
@@ -366,4 +367,18 @@ public interface ChildLog extends BasicLogger {
       value =
           "This attempt of a unit of work cannot continue: %s. It is rolled back; do not catch the exception within the unit")
   String attemptInterrupted(String why);
+
+  @Message(
+      id = 7221,
+      value =
+          "Child '%s' cannot schedule the task, because tasks already keep %d children of its bean active on this node, which is"
+              + " its maxActive. Use remind, remindEvery or @Every, which survive a passivation, or raise maxActive")
+  OverloadedException tooManyTasks(String child, int maxActive);
+
+  @Message(
+      id = 7222,
+      value =
+          "The call did not run, because the idempotency keys of child '%s' fill %d bytes, and none has expired yet. Raise"
+              + " @DeliveryPolicy(maxKeyBytes), or shorten its keyRetention")
+  OverloadedException keysFull(String child, int maxKeyBytes);
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -18,6 +20,8 @@ class ReceiptArchiveTest implements ReceiptArchive.Storage {
   private int evicted;
   private int missing;
   private boolean commitFails;
+  private int outcomeBytes = 28;
+  private ReceiptKind kind = ReceiptKind.KEY;
 
   @Override
   public byte[] read(String page) {
@@ -49,15 +53,14 @@ class ReceiptArchiveTest implements ReceiptArchive.Storage {
   }
 
   private ReceiptArchive open(int maxBytes) {
-    return new ReceiptArchive(
-        ReceiptKind.KEY, new DeliveryRules(1, 1, 1, 1, 100_000, maxBytes, 1), this, log);
+    return new ReceiptArchive(kind, new DeliveryRules(1, 1, 1, 1, 100_000, maxBytes, 1), this, log);
   }
 
   /** The number of a key is also its time. */
   private void add(ReceiptArchive archive, int from, int to) {
     for (int key = from; key <= to; key++) {
       archive.compact(log, key);
-      log = log.add(new Receipt(new UUID(0, key), key, key, ByteBuffer.allocate(28)), 0);
+      log = log.add(new Receipt(new UUID(0, key), key, key, ByteBuffer.allocate(outcomeBytes)), 0);
       written += log.tail().length;
     }
   }
@@ -82,12 +85,61 @@ class ReceiptArchiveTest implements ReceiptArchive.Storage {
   }
 
   @Test
-  void every_key_is_retained_or_reported_and_slots_are_reused() {
-    add(open(8 << 10), 1, 1_000);
-    assertThat(evicted).isPositive().isEqualTo(1_000 - retained(1_000));
-    assertThat(pages).hasSize(3);
-    assertThat(open(8 << 10).mayHaveForgotten(evicted)).isTrue();
-    assertThat(open(8 << 10).mayHaveForgotten(evicted + 1L)).isFalse();
+  void old_keys_lose_only_their_outcomes_and_slots_are_reused() {
+    outcomeBytes = 4_000;
+    add(open(32 << 10), 1, 800);
+
+    assertThat(retained(800)).isEqualTo(800);
+    assertThat(evicted).isBetween(780, 799);
+    assertThat(pages).hasSizeLessThan(40);
+    assertThat(pages.values().stream().mapToInt(page -> page.length).sum()).isLessThan(64 << 10);
+    assertThat(written)
+        .as("each outcome in the tail and in a page, and the carried keys")
+        .isLessThan(3 * 800 * 4_100);
+    assertThat(
+            open(32 << 10).find(log, new UUID(0, 799)).orElseThrow().outcome().limit())
+        .isEqualTo(4_000);
+  }
+
+  @Test
+  void an_evicted_outcome_is_stored_as_an_empty_reason_of_its_version() {
+    for (int version : new int[] {0, 0x40}) {
+      Receipt receipt =
+          new Receipt(new UUID(1, 2), 3, 4, ByteBuffer.wrap(new byte[] {(byte) (version | 1), 9}));
+      assertThat(HexFormat.of().formatHex(Receipt.write(List.of(StoredOutcomes.evict(receipt)))))
+          .isEqualTo("%016x%016x%016x%016x00000001%02x", 1, 2, 3, 4, version | 4);
+    }
+  }
+
+  @Test
+  void a_failure_while_keys_move_to_a_new_page_loses_none() {
+    outcomeBytes = 4_000;
+    add(open(8 << 10), 1, 20);
+    commitFails = true;
+    assertThatThrownBy(() -> add(open(8 << 10), 21, 21)).hasMessage("lease lost");
+    assertThat(retained(20)).isEqualTo(20);
+    assertThat(missing).isZero();
+  }
+
+  @Test
+  void only_keys_that_have_not_expired_take_room() {
+    ReceiptArchive archive = open(8 << 10);
+    add(archive, 1, 220);
+    assertThat(archive.hasRoom(log, 220)).isTrue();
+    add(archive, 221, 221);
+    assertThat(archive.hasRoom(log, 221)).isFalse();
+    assertThat(archive.hasRoom(log, 100_002)).isTrue();
+  }
+
+  @Test
+  void the_oldest_senders_are_forgotten() {
+    kind = ReceiptKind.SENDER;
+    outcomeBytes = 100_000;
+    add(open(8 << 10), 1, 30);
+    long forgotten = 30 - retained(30);
+    assertThat(forgotten).isPositive();
+    assertThat(open(8 << 10).mayHaveForgotten(forgotten)).isTrue();
+    assertThat(open(8 << 10).mayHaveForgotten(forgotten + 1)).isFalse();
   }
 
   @Test
