@@ -100,8 +100,8 @@ public interface ChildContext {
    * {@link Supervised#keepOn()} lists it. If the mailbox is full when the task is due, it is
    * retried shortly afterwards.
    *
-   * <p>The task is not durable: it is cancelled when the child restarts, moves or is passivated.
-   * A {@link #remind(String, Duration, Object) reminder} is durable.
+   * <p>The task is not durable: it is cancelled when the child restarts or moves. Until it has run
+   * or is cancelled, the child is neither passivated nor expired. A {@link #remind(String, Duration, Object) reminder} is durable.
    *
    * <p>The rollback of a {@link UnitOfWork}, or of a run that an interceptor repeats, withdraws the
    * tasks that it has scheduled and reinstates those that it has cancelled. The node then also
@@ -112,13 +112,16 @@ public interface ChildContext {
    * @param task the task, which may modify the instance and call other children
    * @return a handle to cancel the task
    * @throws IllegalArgumentException if an argument is null or the delay is too long
+   * @throws OverloadedException if the delay exceeds a second, and {@link Supervised#maxActive()} other
+   *     children of the bean wait for such a task on this node
    */
   Scheduled schedule(Duration delay, Runnable task);
 
   /**
    * Schedules a task with a fixed delay: it runs after one period, and then one period after the
    * end of each run. A run is skipped if the mailbox is full. Otherwise the rules of
-   * {@link #schedule} apply.
+   * {@link #schedule} apply. If the task is scheduled while the instance is created, the node may still
+   * passivate the child to make room, because the next instance schedules it again.
    *
    * @param period 1 ms to 365 days
    * @param task the task, which may modify the instance and call other children
@@ -224,9 +227,6 @@ public interface ChildContext {
    *
    * <p>An {@link Undeliverable} method runs in place of parking. A child that is terminated delivers its outbox first. Only an
    * operator's termination gives the messages up, after a last attempt if the child is active, and reports those that it drops.
-   *
-   * <p>If the outbox is full for a receiver that does not exist, and the first message to it is parked, a further message is dropped and
-   * reported as the problem {@code messages-dropped}, so that the child can continue to serve its other receivers.
    *
    * @param receiver a reference from a {@link Supervisor}, without an idempotency key
    * @param message copied now; its class may evolve like a class of the state

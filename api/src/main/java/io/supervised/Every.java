@@ -8,12 +8,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method of a supervised bean with a fixed delay while its child is active: first after the {@link #initialDelay()}, and then one
+ * Runs a method of a supervised bean with a fixed delay while its child exists: first after the {@link #initialDelay()}, and then one
  * period after each run has ended. A run waits in the mailbox like a call, and is skipped if the mailbox is full. An exception crashes the
  * child unless {@link Supervised#keepOn()} exempts it, in which case it is logged and the schedule continues.
  *
- * <p>The period continues when the child restarts on the same node, and a run that the restart has interrupted is repeated. After a move,
- * failover or passivation, the schedule begins again with the initial delay. {@link TimeLimit} limits the duration of a run.
+ * <p>The period continues when the child restarts on the same node, and a run that the restart has interrupted is repeated. After a move or
+ * failover, the schedule begins again with the initial delay. A passivated child is activated when a run is due. Runs do not postpone
+ * the expiry of a child. {@link TimeLimit} limits the duration of a run.
  *
  * <pre>{@code
  * @Every("1m")

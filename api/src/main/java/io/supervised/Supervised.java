@@ -126,7 +126,7 @@ public @interface Supervised {
 
   /**
    * The idle time after which an {@link #onDemand()} child is terminated and its state is deleted,
-   * as by {@link Supervisor#terminateChild}. Calls and scheduled runs reset the idle time. A call
+   * as by {@link Supervisor#terminateChild}. Calls, tasks and cron ticks reset the idle time, but {@link Every} does not. A call
    * that arrives during expiry starts a new child. A child does not expire while it retains an idempotency key, so it
    * stays active for at least {@link DeliveryPolicy#keyRetention()} after a keyed call.
    *
@@ -137,8 +137,8 @@ public @interface Supervised {
   String expireAfter() default "";
 
   /**
-   * The idle time after which an {@link #onDemand()} child is passivated. Its instance and
-   * scheduled tasks are destroyed, and the next call activates it with the same bean, specification
+   * The idle time after which an {@link #onDemand()} child is passivated. A scheduled task
+   * postpones that. Its instance is destroyed, and the next call or due timer activates it with the same bean, specification
    * and state. With a store, a passivated child leaves the heap. It is listed only by
    * {@link Supervisor#passivatedChildren}. Requires {@link Keep} or {@link Stateful}, and cannot be
    * combined with {@link #expireAfter()}.
@@ -152,7 +152,7 @@ public @interface Supervised {
   /**
    * The maximum number of active {@link #onDemand()} children of this bean per node. Above it, the
    * node passivates the least recently used ones; see {@link #passivateAfter()}. This is a soft
-   * limit: it is checked twice per second, and busy children stay active. Requires {@link Keep} or
+   * limit: it is checked twice per second, and children that are busy or have a task stay active. Requires {@link Keep} or
    * {@link Stateful}, and cannot be combined with {@link #expireAfter()}.
    *
    * <p>Default: no limit. If the bean uses passivation, {@code supervised.bean.<name>.max-active}

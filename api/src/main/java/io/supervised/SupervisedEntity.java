@@ -56,7 +56,7 @@ public @interface SupervisedEntity {
 
   /**
    * The idle time after which a passivated entity is deleted with its state, without being activated. It is measured from the last call,
-   * message or scheduled run, by the nodes' wall clocks, and continues across failovers and restarts. An entity does not expire while it
+   * message, task or cron tick, by the nodes' wall clocks, and continues across failovers and restarts. An entity does not expire while it
    * has a reminder or an undelivered message, or within {@link DeliveryPolicy#keyRetention()} of a keyed call. The next call to its id creates a new entity. An entity that was active when it moved
    * or its node stopped can expire later, by a tenth of this time or by a second, whichever is longer.
    *

@@ -13,6 +13,7 @@ import io.supervised.cdi.definition.AnnotatedState;
 import io.supervised.cdi.definition.AnnotatedState.Transactions;
 import io.supervised.cdi.definition.AsynchronousMethods;
 import io.supervised.cdi.definition.CalledMethods;
+import io.supervised.cdi.definition.ExpiringTimers;
 import io.supervised.cdi.definition.LibraryBeans;
 import io.supervised.cdi.definition.Schedules;
 import io.supervised.cdi.definition.SupervisedAnnotations;
@@ -33,7 +34,6 @@ import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
@@ -194,6 +194,7 @@ final class Deployment {
         problems.add(ExtensionLog.LOG.sameName(name, other.getName(), type.getName()));
       }
     });
+    configured.forEach(bean -> problems.addAll(ExpiringTimers.problemsOf(bean)));
     GroupRules.violations(configured)
         .forEach(objection -> problems.add(ExtensionLog.LOG.noGroup(objection)));
     inspect(configured, container);
@@ -308,7 +309,6 @@ final class Deployment {
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
       StateTypeCheck.warnings(CalledMethods.of(bean.type()), allowed, adapters)
           .forEach(doubt -> ExtensionLog.LOG.signatureInDoubt(type, doubt));
-      timersThatKeepActive(bean).forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
     }
   }
 
@@ -364,14 +364,5 @@ final class Deployment {
 
   List<String> problems() {
     return List.copyOf(problems);
-  }
-
-  /** The {@code @Every} methods that run so often that a child never counts as idle. */
-  private static List<String> timersThatKeepActive(SupervisedBean bean) {
-    return bean.policy().onDemand().flatMap(OnDemand::idleTimeout).stream()
-        .flatMap(idleTimeout ->
-            bean.timers().stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
-        .map(timed -> timed.method().getName())
-        .toList();
   }
 }

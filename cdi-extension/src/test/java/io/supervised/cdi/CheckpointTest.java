@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.AfterRestore;
 import io.supervised.Atomic;
 import io.supervised.BeforeLastSnapshot;
@@ -18,6 +19,7 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.ReadOnly;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.Token;
 import io.supervised.TransactionalState;
@@ -284,15 +286,34 @@ class CheckpointTest {
         .satisfiesExactlyInAnyOrder(
             line -> assertThat(line).contains("SUPV01800", "'orders.line'"),
             line -> assertThat(line).contains("SUPV01800", "'event'"),
-            line -> assertThat(line).contains("SUPV01810", "result of lines()"),
-            line -> assertThat(line).contains("SUPV01801", "poll"));
+            line -> assertThat(line).contains("SUPV01810", "result of lines()"));
   }
 
   @Test
   void contradicting_declarations_fail_the_deployment() {
-    assertThatThrownBy(() -> Application.start(PORT, Map.of(), Contradicting.class))
+    assertThatThrownBy(() -> Application.start(PORT, Map.of(), Contradicting.class, Expiring.class))
         .hasMessageContainingAll("SUPV01803", "write()", "restored()")
-        .hasMessageNotContaining("read()");
+        .hasMessageContainingAll("SUPV01801", "often()", "tooLate()")
+        .hasMessageNotContainingAny("read()", "hourly()", "accepted()");
+  }
+
+  @SupervisedEntity(expireAfter = "1d")
+  static class Expiring {
+    @Keep
+    int runs;
+
+    @Every("1m")
+    void often() {}
+
+    @Every("1h")
+    void hourly() {}
+
+    @Every("2d")
+    void tooLate() {}
+
+    @Every("1m")
+    @AcceptUnsafe("SUPV01801")
+    void accepted() {}
   }
 
   @Supervised(onDemand = true, names = "(?!.*[lL]arge|durable|never).*", shutdownTimeout = "PT1M")
@@ -465,9 +486,6 @@ class CheckpointTest {
 
     @Keep
     Optional<Instant> due;
-
-    @Every("PT1S")
-    void poll() {}
 
     CompletionStage<Stream<String>> lines() {
       return new CompletableFuture<>();

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class EntitiesTest {
-  private static final List<String> WARNINGS = new ArrayList<>();
+
   private static Application application;
   private static Supervisor supervisor;
   private static Shop shop;
@@ -125,34 +125,26 @@ class EntitiesTest {
     Instance<Order> lookup;
 
     @Inject
+    @ChildName("cart")
     Cart cart;
-
-    @Inject
-    Child<Basket> basket;
-
-    @Inject
-    @ChildName("mine")
-    Cart named;
   }
 
   @BeforeAll
   static void start() {
-    try (LogBook log = new LogBook()) {
-      application = Application.start(
-          TestPorts.draw(),
-          Map.of(
-              "supervised.supervisors",
-              "eu",
-              "supervised.admin.port",
-              Integer.toString(TestPorts.draw())),
-          Order.class,
-          Customer.class,
-          Note.class,
-          Cart.class,
-          Basket.class,
-          Shop.class);
-      WARNINGS.addAll(log.lines());
-    }
+    application = Application.start(
+        TestPorts.draw(),
+        Map.of(
+            "supervised.supervisors",
+            "eu",
+            "supervised.admin.port",
+            Integer.toString(TestPorts.draw())),
+        Order.class,
+        Customer.class,
+        Note.class,
+        Cart.class,
+        Basket.class,
+        Shop.class);
+
     supervisor = application.supervisor();
     shop = application.get(Shop.class);
   }
@@ -367,8 +359,8 @@ class EntitiesTest {
   }
 
   @Test
-  void an_on_demand_bean_that_is_injected_without_a_name_is_reported() {
-    assertThat(WARNINGS).filteredOn(line -> line.contains("SUPV05932")).hasSize(2);
+  void an_on_demand_bean_can_be_injected_with_its_own_name() {
+
     assertThat(shop.cart.id()).isEqualTo("cart");
   }
 
@@ -400,6 +392,9 @@ class EntitiesTest {
   static class ByClass {
     @Inject
     Order order;
+
+    @Inject
+    Cart cart;
   }
 
   @Dependent
@@ -412,6 +407,9 @@ class EntitiesTest {
   static class ByReference {
     @Inject
     Child<Order> order;
+
+    @Inject
+    Child<Cart> cart;
   }
 
   @Dependent
@@ -457,7 +455,9 @@ class EntitiesTest {
 
     assertThat(thrown)
         .message()
-        .contains("for 10 reason(s)")
+        .contains("for 12 reason(s)")
+        .containsPattern("SUPV05932.*ByClass.cart")
+        .containsPattern("SUPV05932.*ByReference.cart")
         .containsPattern("SUPV05930.*ByClass.order")
         .containsPattern("SUPV05930.*ByInterface.customer")
         .containsPattern("SUPV05930.*ByReference.order")

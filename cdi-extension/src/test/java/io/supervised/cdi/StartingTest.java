@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildInfo;
+import io.supervised.ChildName;
 import io.supervised.ChildSpec;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
@@ -69,6 +70,7 @@ class StartingTest {
 
   static class Desk {
     @Inject
+    @ChildName("session")
     Session session;
   }
 

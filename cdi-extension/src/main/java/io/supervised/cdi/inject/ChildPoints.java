@@ -74,7 +74,7 @@ public final class ChildPoints {
     return problems;
   }
 
-  /** Finds the points that receive an on-demand bean without a name. Returns a problem for each entity, and logs a warning for any other bean. */
+  /** Finds the points that receive an on-demand bean without a name. Returns a problem for each. */
   public List<String> checkUnnamed(Collection<SupervisedBean> beans, BeanManager container) {
     List<String> problems = new ArrayList<>();
     for (SupervisedBean bean : beans) {
@@ -85,10 +85,10 @@ public final class ChildPoints {
                 others.stream().filter(point -> resolvesTo(point, bean.type(), container)))
             .map(point -> String.valueOf(point.getMember()))
             .distinct()
-            .forEach(member -> bean.entity()
-                .ifPresentOrElse(
-                    entity -> problems.add(ExtensionLog.LOG.entityWithoutId(member, type)),
-                    () -> ExtensionLog.LOG.onDemandWithoutName(member, type, bean.name())));
+            .map(member -> bean.entity().isPresent()
+                ? ExtensionLog.LOG.entityWithoutId(member, type)
+                : ExtensionLog.LOG.onDemandWithoutName(member, type, bean.name()))
+            .forEach(problems::add);
       }
     }
     others.clear();

@@ -2,12 +2,15 @@ package io.supervised.cdi.log;
 
 import io.supervised.NotExecutedException;
 import io.supervised.StartupException;
+import io.supervised.engine.base.text.DurationText;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import java.lang.invoke.MethodHandles;
+import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -136,13 +139,12 @@ public interface ExtensionLog extends BasicLogger {
           "This %s is a stub without an id, so the call did not run. Inject Entities<%1$s> and call get(id)")
   NotExecutedException whichEntity(String type);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 5932,
       value =
-          "%s injects the on-demand bean %s without a name, so all callers share one child, '%s'. Select a child with"
-              + " Supervisor.child or @ChildName, or make the bean a @SupervisedEntity and inject Entities<%2$s>")
-  void onDemandWithoutName(String point, String type, String child);
+          "%s injects the on-demand bean %s without a name, so all callers would share one child. Select a child with"
+              + " Supervisor.child, or add @ChildName(\"%s\") if they are to share it")
+  String onDemandWithoutName(String point, String type, String child);
 
   @Message(
       id = 114,
@@ -189,12 +191,13 @@ public interface ExtensionLog extends BasicLogger {
   @Message(id = 1810, value = "A method of %s may be impossible to call: %s")
   void signatureInDoubt(String bean, String doubt);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 1801,
       value =
-          "Children of %s never passivate or expire, because each run of its @Every method %s() counts as use. Lengthen the period, or use @Cron")
-  void neverUnused(String bean, String method);
+          "The @Every method %s.%s() ends when its child expires after %s without a call, because its runs do not count as use."
+              + " Remove expireAfter if it must continue. Otherwise add @AcceptUnsafe(\"SUPV01801\") to the method")
+  String expiryEndsTimer(
+      String bean, String method, @FormatWith(DurationText.class) Duration expireAfter);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -17,7 +17,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Each client pauses and resumes the timer of its own entity. No activation runs it during an acknowledged pause. */
@@ -59,11 +58,6 @@ public final class PausedJobs implements Feature {
   @Override
   public List<Class<?>> beans() {
     return List.of(Meter.class);
-  }
-
-  @Override
-  public Set<String> warnings() {
-    return Set.of("SUPV01801"); // the timer keeps its entity active
   }
 
   @Override

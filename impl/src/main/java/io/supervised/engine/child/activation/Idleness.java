@@ -42,11 +42,17 @@ public final class Idleness {
         .onDemand()
         .flatMap(OnDemand::idleTimeout)
         .map(timeout -> timeout.minusNanos(idle))
-        .map(this::postponedByKeys);
+        .map(this::postponedByKeys)
+        .filter(left -> left.isPositive() || !waitsForTask());
     Optional<Duration> end = child.life().untilEnd(idle);
     return end.isEmpty() || (limit.isPresent() && limit.get().compareTo(end.get()) < 0)
         ? limit
         : end;
+  }
+
+  /** A task ends with its activation. A child that has terminated itself runs none. */
+  private boolean waitsForTask() {
+    return child.timers().hasTasks() && !child.isTerminating();
   }
 
   /** A child that cannot be passivated stays active for its idempotency keys. They are read only once its idle time is over. */

@@ -194,7 +194,7 @@ public final class LiveChild implements EntityActivation, Movable {
 
   @Override
   public Scheduled scheduleEvery(Duration period, Runnable task) {
-    return timers.scheduleEvery(period, task);
+    return timers.scheduleEvery(period, task, committing.isInitializing());
   }
 
   @Override

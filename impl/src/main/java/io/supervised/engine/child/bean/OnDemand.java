@@ -34,6 +34,15 @@ public record OnDemand(
     return passivates ? expiry : idleTimeout;
   }
 
+  /**
+   * Whether the runs of an {@code @Every} method with this period count as use. That saves an activation for each run,
+   * but must not keep a child from expiring.
+   */
+  public boolean staysActiveFor(Duration period) {
+    return deletionAfter().isEmpty()
+        && idleTimeout.filter(idle -> period.compareTo(idle) > 0).isEmpty();
+  }
+
   /** Whether the number of active children is limited. */
   public boolean isLimited() {
     return maxActive < Integer.MAX_VALUE;

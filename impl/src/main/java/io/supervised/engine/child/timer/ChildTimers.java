@@ -4,6 +4,7 @@ import io.supervised.Scheduled;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.commit.OutsideEffects;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -31,12 +34,16 @@ import org.jspecify.annotations.Nullable;
 /** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
 public final class ChildTimers {
 
+  /** A child may exceed the {@code maxActive} of its bean for about this long anyway. */
+  private static final Duration SHORT_DELAY = Duration.ofSeconds(1);
+
   private final HostedChild child;
   private final ScheduledJobs jobs;
   private volatile List<CronTimer> cronTimers = List.of();
   private volatile Map<String, TimerEntry> periodic = Map.of();
   private Set<TimerEntry> due = Set.of(); // under the lock; most children never have any
   private @Nullable ChildEventQueue eventQueue; // likewise
+  private int lastingTasks; // likewise
   private volatile int replacedInstances;
   private volatile boolean started;
   private volatile boolean stopped;
@@ -56,11 +63,14 @@ public final class ChildTimers {
     for (TimedMethod each : child.bean().timers()) {
       String name = each.method().getName();
       OwedRun owed = new OwedRun(child, name);
-      long first =
-          jobs.clock.nanoTime() + (owed.exists() ? 0 : each.initialDelay().toNanos());
+      Duration delay = owed.due()
+          .map(time -> Duration.between(jobs.clock.instant(), time))
+          .filter(left -> left.compareTo(each.initialDelay()) < 0)
+          .orElse(each.initialDelay());
+      long first = jobs.clock.nanoTime() + (delay.isNegative() ? 0 : delay.toNanos());
       byName.put(
           name,
-          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN, owed)
+          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN, owed, Hold.NONE)
               .scheduleAt(child.plan().schedule().due().getOrDefault(name, first)));
     }
     periodic = Map.copyOf(byName);
@@ -76,6 +86,23 @@ public final class ChildTimers {
   /** Leaves the runs that wait for their turn to the next activation, because the node is leaving. */
   public void leaveQueuedRuns() {
     periodic.values().stream().filter(TimerEntry::isQueued).forEach(TimerEntry::leaveToSuccessor);
+  }
+
+  /**
+   * Records when the {@code @Every} methods are due, so that the child is activated for them. Called before a
+   * passivation, while no run can begin. Completes with whether all members know.
+   */
+  public CompletionStage<Boolean> recordDueTimes() {
+    return periodic.values().stream()
+        .map(TimerEntry::recordDueTime)
+        .reduce(
+            CompletableFuture.completedStage(true),
+            (all, one) -> all.thenCombine(one, Boolean::logicalAnd));
+  }
+
+  /** Whether a run of an {@code @Every} method waits for its turn. */
+  public boolean hasQueuedRun() {
+    return !periodic.isEmpty() && periodic.values().stream().anyMatch(TimerEntry::isQueued);
   }
 
   /** When an {@code @Every} method is due; empty while it runs or waits for its turn. */
@@ -99,21 +126,45 @@ public final class ChildTimers {
   }
 
   public Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
-    return scheduleTask("schedule", TimerRules.delay(delay), false, task);
+    Duration checked = TimerRules.delay(delay);
+    return scheduleTask(
+        "schedule",
+        checked,
+        false,
+        task,
+        checked.compareTo(SHORT_DELAY) > 0 ? Hold.LASTING : Hold.SHORT);
   }
 
-  public Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
-    return scheduleTask("scheduleEvery", TimerRules.period(period), true, task);
+  /** Schedules a periodic task; {@code ofStart} tells that the instance is being created, so the next one will do the same. */
+  public Scheduled scheduleEvery(
+      @Nullable Duration period, @Nullable Runnable task, boolean ofStart) {
+    return scheduleTask(
+        "scheduleEvery",
+        TimerRules.period(period),
+        true,
+        task,
+        ofStart ? Hold.WHILE_ROOM : Hold.LASTING);
   }
 
   private Scheduled scheduleTask(
-      String operation, Duration delay, boolean repeats, @Nullable Runnable task) {
+      String operation, Duration delay, boolean repeats, @Nullable Runnable task, Hold hold) {
     if (task == null) {
       throw ChildLog.LOG.noTask();
+    } else if (hold == Hold.LASTING) {
+      checkRoom();
     }
     OutsideEffects.recordOperation(); // a task outlasts a call that fails
     Work work = runner().monitored(operation, instance -> instance.run(task));
-    return new TimerEntry(work, repeats ? delay : null, Source.INSTANCE).scheduleAfter(delay);
+    return new TimerEntry(work, repeats ? delay : null, Source.INSTANCE, null, hold)
+        .scheduleAfter(delay);
+  }
+
+  /** A task cannot survive a passivation, so no more children may wait for one than may be active. */
+  private synchronized void checkRoom() {
+    int limit = child.bean().policy().onDemand().map(OnDemand::maxActive).orElse(Integer.MAX_VALUE);
+    if (lastingTasks == 0 && jobs.waitingChildren(child.bean()).get() >= limit) {
+      throw ChildLog.LOG.tooManyTasks(child.plan().name(), limit);
+    }
   }
 
   /** Passes an event to a method of the bean, as soon as the child is active and idle and has received all earlier events. */
@@ -213,13 +264,21 @@ public final class ChildTimers {
       return Stream.of(Duration.ZERO);
     }
     return Stream.concat(
-        allDue().stream().filter(TimerEntry::countsAsUse).map(TimerEntry::remaining),
+        allDue().stream().filter(timed -> timed.source != Source.ENGINE).map(TimerEntry::remaining),
         cronTimers.stream().flatMap(timer -> timer.remaining().stream()));
   }
 
-  /** Whether a passivation would cancel a task, an event or an {@code @Every} method. */
+  /** Whether a passivation would cancel a task or an event. */
+  public synchronized boolean hasTasks() {
+    return !due.isEmpty() && due.stream().anyMatch(timed -> timed.hold != Hold.NONE);
+  }
+
+  /** Whether it has a task or an event that the next activation would not know of, or a run that is about to begin. */
   public synchronized boolean hasPendingWork() {
-    return !due.isEmpty() && due.stream().anyMatch(TimerEntry::countsAsUse);
+    return hasQueuedRun()
+        || (!due.isEmpty()
+            && due.stream()
+                .anyMatch(timed -> timed.hold == Hold.SHORT || timed.hold == Hold.LASTING));
   }
 
   public void clockChanged() {
@@ -237,12 +296,14 @@ public final class ChildTimers {
     if (due.isEmpty()) {
       due = new HashSet<>();
     }
-    due.add(timed);
+    if (due.add(timed) && timed.hold == Hold.LASTING && lastingTasks++ == 0) {
+      jobs.waitingChildren(child.bean()).incrementAndGet();
+    }
   }
 
   private synchronized void remove(TimerEntry timed) {
-    if (!due.isEmpty()) {
-      due.remove(timed);
+    if (!due.isEmpty() && due.remove(timed) && timed.hold == Hold.LASTING && --lastingTasks == 0) {
+      jobs.waitingChildren(child.bean()).decrementAndGet();
     }
   }
 
@@ -253,11 +314,24 @@ public final class ChildTimers {
     ENGINE
   }
 
+  /** How pending work keeps its child active. */
+  private enum Hold {
+    /** Not at all, because it survives a passivation or is not needed after one. */
+    NONE,
+    /** Unless the node needs the room. */
+    WHILE_ROOM,
+    /** Until it has run, which is soon. */
+    SHORT,
+    /** Until it has run or is cancelled. */
+    LASTING
+  }
+
   /** One-time or periodic work. */
   private final class TimerEntry implements Scheduled, Delivery {
 
     private final Work work;
     private final Source source;
+    private final Hold hold;
     private final @Nullable Duration period;
     private final @Nullable OwedRun owed;
     private @Nullable ScheduledFuture<?> next;
@@ -267,10 +341,12 @@ public final class ChildTimers {
     private boolean cancelled;
 
     TimerEntry(Work work, @Nullable Duration period, Source source) {
-      this(work, period, source, null);
+      this(work, period, source, null, source == Source.ENGINE ? Hold.NONE : Hold.SHORT);
     }
 
-    TimerEntry(Work work, @Nullable Duration period, Source source, @Nullable OwedRun owed) {
+    TimerEntry(
+        Work work, @Nullable Duration period, Source source, @Nullable OwedRun owed, Hold hold) {
+      this.hold = hold;
       this.owed = owed;
       this.work = work;
       this.period = period;
@@ -284,7 +360,14 @@ public final class ChildTimers {
 
     @Override
     public boolean countsAsUse() {
-      return source != Source.ENGINE;
+      return owed == null || period == null
+          ? source != Source.ENGINE
+          : child
+              .bean()
+              .policy()
+              .onDemand()
+              .map(demand -> demand.staysActiveFor(period))
+              .orElse(true);
     }
 
     private TimerEntry scheduleAfter(Duration delay) {
@@ -340,8 +423,14 @@ public final class ChildTimers {
 
     private void leaveToSuccessor() {
       if (owed != null) {
-        owed.record(jobs.clock.instant());
+        var _ = owed.record(jobs.clock.instant());
       }
+    }
+
+    private CompletionStage<Boolean> recordDueTime() {
+      return owed == null || owed.due().isPresent()
+          ? CompletableFuture.completedStage(true)
+          : owed.record(jobs.clock.instant().plus(remaining()));
     }
 
     /** A simulated clock may not have advanced, and the timer then waits again. */

@@ -1,42 +1,52 @@
 package io.supervised.engine.child.timer;
 
 import io.supervised.engine.child.HostedChild;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.JobPause;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
- * A run of an {@code @Every} method that a leaving node has left to the next activation. It is recorded among the ticks
+ * A run of an {@code @Every} method that a leaving node or a passivation has left to the next activation. It is recorded among the ticks
  * of the child's entry, under two keys that are a stored format. Thread-safe.
  */
-record OwedRun(HostedChild child, String method) {
+public record OwedRun(HostedChild child, String method) {
 
-  void record(Instant now) {
-    var _ = child.recordTick(dueKey(), now);
+  private static final String DUE = "#due";
+  private static final String BEGUN = "#begun";
+
+  /** When the run of a passivated child is due, unless the method is paused. */
+  public static Optional<Instant> nextOf(String method, Map<String, Instant> ticks) {
+    return dueIn(ticks, method).filter(due -> JobPause.since(ticks, method).isEmpty());
   }
 
-  boolean exists() {
-    return since().isPresent();
+  /** Completes with whether all members know. An entry accepts only a time that follows the previous one. */
+  CompletionStage<Boolean> record(Instant time) {
+    Instant due = time.truncatedTo(ChronoUnit.MILLIS); // as the entry stores it
+    Instant last = child.plan().ticks().get().getOrDefault(method + DUE, Instant.MIN);
+    return child.recordTick(
+        method + DUE,
+        due.isAfter(last.plusMillis(1)) || !CronMethod.isPlausibleTick(last, due)
+            ? due
+            : last.plusMillis(1));
   }
 
   /** Repeats the recorded time, so that the clocks of the nodes need not agree. */
   void settle() {
-    since().ifPresent(due -> {
-      var _ = child.recordTick(begunKey(), due);
+    due().ifPresent(due -> {
+      var _ = child.recordTick(method + BEGUN, due);
     });
   }
 
-  private Optional<Instant> since() {
-    Map<String, Instant> ticks = child.plan().ticks().get();
-    return Optional.ofNullable(ticks.get(dueKey()))
-        .filter(due -> !due.equals(ticks.get(begunKey())));
+  Optional<Instant> due() {
+    return dueIn(child.plan().ticks().get(), method);
   }
 
-  private String dueKey() {
-    return method + "#due";
-  }
-
-  private String begunKey() {
-    return method + "#begun";
+  private static Optional<Instant> dueIn(Map<String, Instant> ticks, String method) {
+    return Optional.ofNullable(ticks.get(method + DUE))
+        .filter(due -> !due.equals(ticks.get(method + BEGUN)));
   }
 }

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,6 +54,7 @@ public final class ScheduledJobs {
   private final BooleanSupplier monitored;
   private final Function<String, Optional<ChildTimers>> timersOf;
   private final Set<Job> running = ConcurrentHashMap.newKeySet();
+  private final Map<String, AtomicInteger> waitingChildren = new ConcurrentHashMap<>();
 
   /** Outlives activations, because a failed run often crashes its child. Oldest first. */
   private final Map<Job, JobRun> lastRuns = new BoundedMap<>(CAPACITY);
@@ -171,6 +173,11 @@ public final class ScheduledJobs {
         .anyMatch(method -> JobPause.since(ticks, method.getName()).isPresent());
   }
 
+  /** The number of the bean's children on this node that a task keeps active for longer than a moment. */
+  AtomicInteger waitingChildren(SupervisedBean bean) {
+    return waitingChildren.computeIfAbsent(bean.name(), first -> new AtomicInteger());
+  }
+
   /** The jobs of a child of this node's segments, whether or not it is active. */
   public List<JobStatus> of(
       String child, SupervisedBean bean, Map<String, Instant> ticks, boolean passivated) {
@@ -184,7 +191,8 @@ public final class ScheduledJobs {
     for (TimedMethod timed : bean.timers()) {
       String name = timed.method().getName();
       String period = timed.period().toString().substring("PT".length()).toLowerCase(Locale.ROOT);
-      Optional<Instant> next = live.flatMap(timers -> timers.nextRun(name));
+      Optional<Instant> next =
+          passivated ? OwedRun.nextOf(name, ticks) : live.flatMap(timers -> timers.nextRun(name));
       jobs.add(status(new Job(child, name), "every " + period, ticks, next));
     }
     return jobs;

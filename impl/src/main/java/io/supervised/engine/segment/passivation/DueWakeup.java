@@ -5,6 +5,7 @@ import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.timer.OwedRun;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.entity.SegmentPassivation;
@@ -35,7 +36,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Activates passivated children when a cron tick, a reminder or an outgoing message is due, and deletes expired entities. Thread-safe. */
+/** Activates passivated children when a cron tick, an {@code @Every} method, a reminder or an outgoing message is due, and deletes expired entities. Thread-safe. */
 public final class DueWakeup {
 
   /** The interval at which {@link #check} is to be called. */
@@ -213,14 +214,20 @@ public final class DueWakeup {
         .min(Comparator.naturalOrder());
   }
 
-  /** The next cron tick for which the child would be activated. */
+  /** The next cron tick or run of an {@code @Every} method for which the child would be activated. */
   public Optional<Instant> nextTick(String child, ChildEntry entry) {
     return entry.history().ticks().isEmpty()
         ? Optional.empty()
         : children
             .beansOf(child, entry)
-            .flatMap(bean -> nextTicks(bean, entry))
+            .flatMap(bean -> Stream.concat(nextTicks(bean, entry), nextRuns(bean, entry)))
             .min(Comparator.naturalOrder());
+  }
+
+  private static Stream<Instant> nextRuns(SupervisedBean bean, ChildEntry entry) {
+    return bean.timers().stream()
+        .flatMap(
+            timed -> OwedRun.nextOf(timed.method().getName(), entry.history().ticks()).stream());
   }
 
   private Stream<Instant> nextTicks(SupervisedBean bean, ChildEntry entry) {
@@ -252,7 +259,10 @@ public final class DueWakeup {
       // the outcome is not known, so it is checked again
       return CompletableFuture.completedFuture(false);
     }
-    return segment.wake(child).thenApply(reply -> !reply.isUnsettled());
+    // Other work of such a child records its use itself.
+    boolean isUse =
+        children.beansOf(child, entry).allMatch(bean -> bean.timers().isEmpty());
+    return segment.wake(child, isUse).thenApply(reply -> !reply.isUnsettled());
   }
 
   /** Cron ticks follow the clock of the timers, even if a test has advanced that of the reminders. */

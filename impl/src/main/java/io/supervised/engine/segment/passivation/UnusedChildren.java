@@ -96,14 +96,19 @@ public final class UnusedChildren implements MemoryGuard.Relief {
 
   private void endSurplus(List<LiveChild> active, int max) {
     if (active.size() > max) {
-      leastRecentlyUsed(active.stream())
+      leastRecentlyUsed(active.stream().filter(UnusedChildren::hasNoTask))
           .limit((long) active.size() - max)
           .forEach(unused -> host.find(unused.child())
-              .ifPresent(child -> endIf(child, same -> isStill(unused, same), () -> {})));
+              .ifPresent(child ->
+                  endIf(child, same -> isStill(unused, same) && hasNoTask(same), () -> {})));
     }
   }
 
-  /** Spares a child with a task or a timer, because its application counts on the bean's idle time. */
+  private static boolean hasNoTask(LiveChild child) {
+    return !child.timers().hasPendingWork();
+  }
+
+  /** Spares a child with a task or a work loop, which would end with its activation. */
   @Override
   public synchronized boolean passivate(long bytes, boolean urgent) {
     long begun = System.nanoTime();
@@ -206,8 +211,14 @@ public final class UnusedChildren implements MemoryGuard.Relief {
     String name = child.plan().name();
     boolean passivate = child.bean().passivates();
     boolean losesNothing = saved || !passivate || child.life().hasNothingToRetain();
-    return losesNothing && unused.test(child) // a call may have begun before the hold
+    if (!losesNothing || !unused.test(child)) { // a call may have begun before the hold
+      return CompletableFuture.completedStage(null);
+    }
+    CompletionStage<Boolean> recorded = passivate && !child.life().hasNothingToRetain()
+        ? child.timers().recordDueTimes()
+        : CompletableFuture.completedStage(true);
+    return recorded.thenCompose(known -> known
         ? segments.change(name, segment -> segment.stopUnused(name, child.token(), passivate))
-        : CompletableFuture.completedStage(null);
+        : CompletableFuture.completedStage(null));
   }
 }

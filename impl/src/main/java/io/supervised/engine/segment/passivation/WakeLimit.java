@@ -75,7 +75,8 @@ final class WakeLimit {
     }
     woken.forEach((name, places) -> {
       LiveChild child = host.activationOf(name).orElse(null);
-      if (waking.contains(name) || (child != null && !child.isRunning())) {
+      if (waking.contains(name)
+          || (child != null && (!child.isRunning() || child.timers().hasQueuedRun()))) {
         places.hasQueue = true;
       } else if (child != null && child.idleness().hasDueDelivery()) {
         boolean waits = child.idleness().idleOrWaitingSince().isPresent();
