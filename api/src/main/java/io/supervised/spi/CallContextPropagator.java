@@ -28,7 +28,7 @@ public interface CallContextPropagator {
 
   /**
    * Sets the value on the thread that runs the method, inside its request context and before its interceptors. Thread and request may be
-   * the caller's own.
+   * the caller's own, if the child cannot reach a request-scoped bean.
    *
    * @param value the captured value, or null if the caller had none
    * @return the action that reinstates the previous value

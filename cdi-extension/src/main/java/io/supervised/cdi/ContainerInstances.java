@@ -6,6 +6,7 @@ import io.supervised.Stateful;
 import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
+import io.supervised.cdi.hazard.CallerScopes;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
@@ -24,6 +25,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -44,8 +46,13 @@ final class ContainerInstances<T> implements InstanceFactory {
   private final AbandonedTransactions transactions;
   private final CommitGuard commits;
   private final CallContexts calls;
+
+  private final Collection<Class<?>> supervised;
   private final List<Field> eventFields;
   private final List<Field> supervisorFields;
+
+  /** Null until the first instance is created, because only a started container resolves beans. */
+  private @Nullable Boolean usesRequest;
 
   ContainerInstances(
       BeanManager container,
@@ -53,7 +60,9 @@ final class ContainerInstances<T> implements InstanceFactory {
       Class<?> type,
       CreationContext frames,
       ApplicationContexts contexts,
-      CallContexts calls) {
+      CallContexts calls,
+      Collection<Class<?>> supervised) {
+    this.supervised = supervised;
     this.container = container;
     this.bean = bean;
     this.type = type;
@@ -84,6 +93,7 @@ final class ContainerInstances<T> implements InstanceFactory {
         field.set(real, ChildBoundSupervisor.bind(injected, child));
       }
     }
+    boolean needsOwnRequest = usesRequest();
     return new Instance() {
       @Override
       @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
@@ -110,6 +120,12 @@ final class ContainerInstances<T> implements InstanceFactory {
                 type, () -> transactions.rolledBackAfter(type, Executors.callable(task))));
       }
 
+      /** CDI cannot give a thread a second request, and a remote call would not see that of its caller. */
+      @Override
+      public boolean mayRunOnThisThread() {
+        return !needsOwnRequest || !requests.isActive();
+      }
+
       @Override
       public Object target() {
         return real;
@@ -126,6 +142,13 @@ final class ContainerInstances<T> implements InstanceFactory {
         inChild(child, () -> inContexts(Executors.callable(() -> bean.destroy(made, context))));
       }
     };
+  }
+
+  private synchronized boolean usesRequest() {
+    if (usesRequest == null) {
+      usesRequest = CallerScopes.mayBeReachedBy(type, supervised, container);
+    }
+    return usesRequest;
   }
 
   /** Code that calls a child, or starts it explicitly, may run on the thread that would start the module. */

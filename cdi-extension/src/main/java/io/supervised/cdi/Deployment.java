@@ -58,6 +58,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Collects the supervised classes, their beans and their problems while the container deploys the application. */
@@ -152,7 +153,9 @@ final class Deployment {
     beans.forEach((type, bean) -> {
       Declaration declared = requireNonNull(types.get(type));
       InstanceFactory factory = calls.withPrincipal(
-          type, new ContainerInstances<>(container, bean, type, frames, contexts, calls));
+          type,
+          new ContainerInstances<>(
+              container, bean, type, frames, contexts, calls, Set.copyOf(types.keySet())));
       boolean tracked = TransactionalBeans.isTracked(declared.type());
       if (tracked) {
         factory = TransactionalBeans.tracking(factory, declared.type(), container);

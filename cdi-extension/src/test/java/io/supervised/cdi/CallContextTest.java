@@ -271,16 +271,16 @@ class CallContextTest {
   }
 
   @Test
-  void a_blocking_local_call_shares_the_request_whether_the_child_is_idle_busy_or_starting() {
-    assertThat(local.call(Desk::userOfRequest)).isEqualTo("ada");
-    assertThat(whileBusy(() -> local.call(Desk::userOfRequest))).isEqualTo("ada");
+  void a_call_has_its_own_request_whether_the_child_is_idle_busy_or_starting() {
+    assertThat(local.call(Desk::userOfRequest)).isEqualTo("own request");
+    assertThat(whileBusy(() -> local.call(Desk::userOfRequest))).isEqualTo("own request");
     String form = Stream.iterate(0, i -> i + 1)
         .map(i -> "form-" + i)
         .filter(name -> here.supervisor().nodeFor(name).orElseThrow().name().equals("here"))
         .findFirst()
         .orElseThrow();
     assertThat(here.supervisor().child(Form.class, form).call(Form::userOfRequest))
-        .isEqualTo("ada");
+        .isEqualTo("own request");
     assertThat(remote.call(Desk::userOfRequest)).isEqualTo("own request");
   }
 

@@ -110,7 +110,7 @@ public final class TransactionalBeans {
 
     @Override
     public boolean mayRunOnThisThread() {
-      return !transactions.isInTransaction();
+      return instance.mayRunOnThisThread() && !transactions.isInTransaction();
     }
   }
 }

@@ -136,8 +136,7 @@ public final class CallSender {
       }
     }
     // Also for a child that is not local now: it may be starting here, or moving here.
-    CallerThread thread =
-        !plan.returnsStage() && local.propagation().needsCallerThread() ? new CallerThread() : null;
+    CallerThread thread = !plan.returnsStage() && runsOwnCalls(callee) ? new CallerThread() : null;
     PendingCall call = prepare(request, chain, thread);
     outgoing.add(call);
     DeadlockDetector.Wait wait = deadlocks.begin(call, joined);
@@ -164,11 +163,16 @@ public final class CallSender {
           return direct.outcome();
         }
       }
-      if (retry == DIRECT_RETRIES || (retry == 0 && !local.propagation().needsCallerThread())) {
+      if (retry == DIRECT_RETRIES || (retry == 0 && !runsOwnCalls(callee))) {
         return null;
       }
       Thread.yield();
     }
+  }
+
+  private boolean runsOwnCalls(@Nullable Callee callee) {
+    return local.propagation().needsCallerThread()
+        && (callee == null || callee.acceptsThisThread());
   }
 
   /** Null if the method cannot be answered on this thread. */

@@ -80,8 +80,8 @@ public interface ContextPropagation {
   }
 
   /**
-   * Whether the current thread has a context that cannot be captured, so that it must run its blocking local calls
-   * itself.
+   * Whether the current thread runs its blocking local calls itself even if they have to queue, which saves a thread
+   * and a request for each. The child can still decline.
    */
   default boolean needsCallerThread() {
     return false;

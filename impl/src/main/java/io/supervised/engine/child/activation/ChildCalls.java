@@ -143,7 +143,10 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
   @Override
   public boolean performNow(Delivery call) {
     boolean concurrent = call.isConcurrent();
-    if (!mayRunOnThisThread() || !(concurrent ? mailbox.enterConcurrent() : mailbox.enter())) {
+    // An instance that appears after the check could not have declined the thread.
+    if (child.callable() == null
+        || !acceptsThisThread()
+        || !(concurrent ? mailbox.enterConcurrent() : mailbox.enter())) {
       return false;
     }
     try {
@@ -158,7 +161,8 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     return true;
   }
 
-  private boolean mayRunOnThisThread() {
+  @Override
+  public boolean acceptsThisThread() {
     Instance instance = child.callable();
     return instance == null
         || (!InterruptibleWork.isLimitedOnThisThread() && instance.mayRunOnThisThread());
@@ -175,7 +179,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     } else if (caller == null || caller.hasDeclined()) {
       handle(call, true);
     } else if (caller.isGone()) {
-      call.refuse(Refusal.EXPIRED); // it would run without its request
+      call.refuse(Refusal.EXPIRED); // its caller no longer waits
     } else if (canRunOnCallerThread(call)) {
       handle(call, false);
     } else {
@@ -229,7 +233,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
       return false; // it would join the caller's transaction, which can roll back after the receipt
     }
     try {
-      return mayRunOnThisThread();
+      return acceptsThisThread();
     } catch (RuntimeException unknown) {
       return false; // the mailbox's handler must not throw
     }

@@ -31,6 +31,11 @@ public interface Callee {
   /** Removes the calls from its mailbox that were refused while they waited. */
   default void removeAnswered() {}
 
+  /** Whether the current thread is free of contexts that the child must not see, such as a request. */
+  default boolean acceptsThisThread() {
+    return true;
+  }
+
   /** Adds a call to the mailbox, or refuses it immediately. */
   void enqueue(Delivery call);
 

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocked local caller that runs its own call when the mailbox reaches it. The call then sees the caller's request, as it does when the
- * child is idle. CDI has no portable way to share a request with another thread. Thread-safe.
+ * A blocked local caller that runs its own call when the mailbox reaches it. That saves a thread of the
+ * node, and the creation of a request. Thread-safe.
  */
 public final class CallerThread {
 
