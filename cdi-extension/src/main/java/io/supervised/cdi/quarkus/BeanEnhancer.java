@@ -1,12 +1,19 @@
 package io.supervised.cdi.quarkus;
 
+import io.supervised.Cron;
+import io.supervised.Every;
+import io.supervised.Receive;
+import io.supervised.Run;
 import io.supervised.Supervised;
+import io.supervised.Undeliverable;
 import io.supervised.cdi.repetition.RunsTracked;
 import io.supervised.cdi.repetition.TrackedMethods;
 import io.supervised.cdi.transaction.TransactionGuarded;
 import io.supervised.cdi.transaction.TransactionGuards;
 import io.supervised.cdi.transaction.TransactionTracked;
 import io.supervised.cdi.transaction.TransactionalBeans;
+import jakarta.annotation.security.DenyAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
@@ -28,6 +35,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the annotations that Quarkus sees on a supervised bean. Reflection still sees the original ones, and validation uses those. */
@@ -51,7 +59,11 @@ final class BeanEnhancer {
       Class<?> bean = ApplicationClasses.load(type.info().name());
       refuseUnsupportedIdioms(bean);
       type.removeAnnotation(ofType(BeanEnhancer::isScope)).addAnnotation(StubScoped.class);
+      type.removeAnnotation(ofType(BeanEnhancer::restricts));
       for (MethodConfig method : type.methods()) {
+        if (isInvokedByNode(method.info())) {
+          method.removeAnnotation(ofType(BeanEnhancer::restricts));
+        }
         method.removeAnnotation(
             ofType(annotation -> annotation.name().startsWith(ScheduledMapper.ANNOTATION)));
       }
@@ -70,6 +82,19 @@ final class BeanEnhancer {
   private static boolean extendsSupervised(@Nullable ClassInfo type) {
     return type != null
         && (has(type, Supervised.class) || extendsSupervised(type.superClassDeclaration()));
+  }
+
+  /** The node checks these for each call. The interceptor of Quarkus would also deny timers, reminders and operators. */
+  private static boolean restricts(ClassInfo annotation) {
+    return annotation.name().equals(RolesAllowed.class.getName())
+        || annotation.name().equals(DenyAll.class.getName());
+  }
+
+  private static boolean isInvokedByNode(DeclarationInfo method) {
+    return Stream.of(Every.class, Cron.class, Run.class, Receive.class, Undeliverable.class)
+            .anyMatch(method::hasAnnotation)
+        || method.hasAnnotation(
+            ofType(annotation -> annotation.name().startsWith(ScheduledMapper.ANNOTATION)));
   }
 
   private static boolean isScope(ClassInfo type) {
