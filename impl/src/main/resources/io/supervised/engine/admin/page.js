@@ -426,4 +426,5 @@ SLOW.forEach(show => poll(show, SLOW_MILLIS));
 
 const followLink = () => attempt(() => location.hash.length > 1 && openChild(decodeURIComponent(location.hash.slice(1))));
 addEventListener('hashchange', followLink);
+byId('token').addEventListener('close', () => byId('child').open || followLink()); // the link may have needed the token
 followLink();
