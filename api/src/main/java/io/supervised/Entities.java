@@ -133,11 +133,11 @@ public interface Entities<T> {
 
   /**
    * Returns fields of the last committed state of an entity. It sees every call that was acknowledged before, and no change that can still be
-   * rolled back or lost. It does not wait for a running call, runs no method of the entity, and therefore checks no role. It neither creates nor
+   * rolled back or lost. It does not wait for a running call, runs no method of the entity, and needs the roles of its class. It neither creates nor
    * activates the entity, and delays neither its passivation nor its expiry.
    *
    * <p>In a {@link UnitOfWork}, it also sees the changes of that unit, which is repeated unless the answer still holds
-   * at its end. A repetition may activate and lock the entity as a call does. It still creates no entity, checks no role and delays no expiry.
+   * at its end. A repetition may activate and lock the entity as a call does. It still creates no entity and delays no expiry.
    *
    * <pre>{@code
    * record Summary(String id, Status status, List<Line> lines) {}

@@ -237,6 +237,20 @@ class HandlersTest {
     public String perform() {
       return "";
     }
+
+    @RolesAllowed("admin")
+    public void archive() {}
+  }
+
+  @Declared
+  static class Maintained implements Task<String> {
+    @Override
+    public String perform() {
+      return "";
+    }
+
+    @RolesAllowed("admin")
+    public void purge() {}
   }
 
   @Declared
@@ -417,6 +431,7 @@ class HandlersTest {
             Forking.class,
             ForkingSession.class,
             RestrictedSession.class,
+            Maintained.class,
             Hidden.class,
             OfSession.class,
             Child.class,
@@ -446,6 +461,7 @@ class HandlersTest {
         .containsPattern("SUPV08965.*Child")
         .containsPattern("SUPV08966.*Hidden")
         .containsPattern("SUPV08967.*RestrictedSession")
+        .containsPattern("SUPV02833.*Maintained.purge")
         .containsPattern("SUPV08609.*LookingUp reaches .*LookingUp.begin")
         .containsPattern("SUPV08609.*Caching reaches .*beginCached.*JNDI in .*find")
         .containsPattern("SUPV08609.*Locating reaches")
@@ -453,7 +469,7 @@ class HandlersTest {
         .containsPattern("SUPV08609.*Constant reaches .*the constant ONLY")
         .containsPattern("SUPV08609.*Intercepted reaches .*around")
         .containsPattern("SUPV08609.*Firing reaches .*observe")
-        .doesNotContain("Injecting", "Accepting")
+        .doesNotContain("Injecting", "Accepting", "archive")
         .containsPattern("no task: .*NoTask");
   }
 }

@@ -70,6 +70,7 @@ record ScopedEntities<T>(
     ChildReference<T> child = (ChildReference<T>) child(id);
     BlockingGuard.check("ifExists");
     String name = child.fullName();
+    node();
     checkAccess(Access.LOOKUP, name);
     return lookUp(name, false, () -> Optional.of(Snapshot.NONE).filter(any -> exists(name)))
         .map(found -> child.existingOnly().proxy());
@@ -104,8 +105,8 @@ record ScopedEntities<T>(
     }
     String name = scope.full(name(id));
     BlockingGuard.check("read");
-    checkAccess(Access.DATA, name);
     Node node = node();
+    checkAccess(Access.DATA, name);
     return lookUp(
             name,
             true,
@@ -187,9 +188,8 @@ record ScopedEntities<T>(
         this::queried));
   }
 
-  /** The node comes first, because it learns from the members how a bean that it lacks is restricted. */
+  /** Needs a started node, which learns from the members how a bean that it lacks is restricted. */
   private void checkAccess(Access access, String name) {
-    node();
     slot.checkAccess(access, name, () -> Optional.of(entity.name()));
   }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * that transaction commits. Until then, the other methods do not see them. They throw {@link IllegalStateException} unless
  * the store is in a data source that joins the transaction. A request for a run that has ended by then has no effect.
  *
- * <p>If roles are enforced, every operation fails with {@link io.supervised.CallDeniedException} unless the user satisfies
+ * <p>Every operation fails with {@link io.supervised.CallDeniedException} unless the user satisfies
  * the security annotations of both the workflow's class and its method {@code run}.
  *
  * @param <I> the input
@@ -43,7 +43,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
   /** Encodes the messages of the outbox. */
   private final ValueCodec messages;
 
-  /** Precedes each read of the committed state, which checks no role itself. */
+  /** Precedes each operation, because a request in a transaction may reach no run before the commit. */
   private final Runnable roleCheck;
 
   WorkflowRun(

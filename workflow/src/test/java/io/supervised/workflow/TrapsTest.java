@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(nodes = 1, settings = "supervised.context.enforce-roles=true")
+@SupervisedCluster(nodes = 1)
 class TrapsTest extends ScriptedRuns {
 
   /** The mistake stops the run before its next effect, and a cancellation still compensates. */

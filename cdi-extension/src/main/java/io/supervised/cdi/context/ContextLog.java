@@ -82,8 +82,8 @@ interface ContextLog extends BasicLogger {
       id = 2830,
       value =
           "This node enforces @RolesAllowed and @DenyAll, but the members %s run the previous release, which by default sends no user and admits everyone."
-              + " On that release, first set supervised.context.principal=true on all nodes, and then supervised.context.enforce-roles=true. Keep the second key on this node too, until those members have left."
-              + " Alternatively, stop all nodes for the upgrade")
+              + " On that release, set supervised.context.principal=true on all nodes, let the messages, jobs and runs without a user end, and then set"
+              + " supervised.context.enforce-roles=true. Keep that key on this node too, until those members have left")
   StartupException earlierNodes(List<String> members);
 
   @LogMessage(level = Logger.Level.ERROR)

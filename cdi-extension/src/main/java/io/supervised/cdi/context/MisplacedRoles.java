@@ -18,6 +18,9 @@ final class MisplacedRoles {
   private static final Set<String> OF_JAVA_EE =
       Set.of("javax.annotation.security.RolesAllowed", "javax.annotation.security.DenyAll");
 
+  /** A server checks the methods of session beans and JAX-RS resources itself. */
+  private static final Set<String> SECURING = Set.of("jakarta.ejb", "jakarta.ws.rs");
+
   private MisplacedRoles() {}
 
   static Stream<String> ofSupervised(Class<?> bean) {
@@ -29,7 +32,11 @@ final class MisplacedRoles {
     Set<Method> invoked = Declarations.handlerMethodsOf(handler)
         .flatMap(method -> Declarations.of(handler, method).methods().stream())
         .collect(Collectors.toSet());
-    return of(handler, method -> containerChecks || invoked.contains(method));
+    boolean secured = containerChecks
+        || RoleRules.annotationsIn(handler)
+            .map(annotation -> annotation.annotationType().getPackageName())
+            .anyMatch(SECURING::contains);
+    return of(handler, method -> secured || invoked.contains(method));
   }
 
   private static Stream<String> of(Class<?> bean, Predicate<Method> checked) {

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.AcceptUnsafe;
 import io.supervised.ActivationFailedException;
+import io.supervised.CallDeniedException;
+import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
 import io.supervised.Creates;
 import io.supervised.Entities;
@@ -23,14 +25,15 @@ import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.Durable;
 import io.supervised.event.EntityEnded;
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.security.DenyAll;
 import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -104,7 +107,7 @@ class ReadsInUnitsTest {
     }
   }
 
-  @DenyAll
+  @RolesAllowed("keeper")
   @SupervisedEntity
   static class Vault {
     @Keep
@@ -217,8 +220,18 @@ class ReadsInUnitsTest {
   }
 
   @Test
-  void a_lookup_creates_nothing_and_needs_no_role() {
+  void a_lookup_creates_nothing_and_needs_the_role_of_the_class() {
     Entities<Vault> vaults = node.supervisor().entities(Vault.class);
+    assertThatThrownBy(() -> bank.run(() -> vaults.read(id, Balance.class)))
+        .isInstanceOf(CallDeniedException.class);
+    asKeeper(() -> lookUp(vaults));
+  }
+
+  private static void asKeeper(Runnable block) {
+    node.get(CallerIdentity.class).runAs("ada", Set.of("keeper"), block::run);
+  }
+
+  private void lookUp(Entities<Vault> vaults) {
     bank.run(() -> assertThat(vaults.ifExists("absent alone")).isEmpty());
     bank.run(() -> {
       assertThat(vaults.ifExists("absent coordinator")).isEmpty();
@@ -324,7 +337,7 @@ class ReadsInUnitsTest {
       bank.run(() -> {
         query.run();
         accounts.get(id).add(1);
-        node.supervisor().entities(Vault.class).count();
+        asKeeper(node.supervisor().entities(Vault.class)::count);
       });
       assertThatThrownBy(() -> bank.run(() -> {
             accounts.get(id).add(100);
