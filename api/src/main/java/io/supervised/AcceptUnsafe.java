@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  * <p>Annotate the first method that the message names, or the one that contains the reported statement. The annotation
  * accepts only the findings that the manual lists as unsafe code, and no invalid definition of a bean.
  * On a constructor of a supervised
- * bean, it accepts the findings about EJB annotations ({@code SUPV02810}, {@code SUPV02811}) for the whole bean.
+ * bean, it accepts the findings about EJB annotations ({@code SUPV02810}) for the whole bean.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -38,8 +38,8 @@ import java.lang.annotation.Target;
  * </ul>
  *
  * <p>The bean is no EJB, so only {@code @Transactional} gives its methods a container-managed
- * transaction. The deployment reports each EJB annotation that has no effect, with its replacement.
- * It fails for those that can give a wrong result.
+ * transaction. The deployment fails for each EJB annotation that has no effect and can give a wrong
+ * result, and names its replacement.
  *
  * <p>Durations are written with a unit ({@code 5s}) or in ISO-8601 ({@code PT5S}). The annotation
  * can also be applied through a stereotype. Subclasses do not inherit it.

@@ -326,27 +326,15 @@ final class Deployment {
     problems.addAll(found.refusals());
     problems.addAll(code.inspectStates(configured));
 
-    types.forEach((type, declared) -> {
-      Optional<BeanPolicy> policy = configured.stream()
-          .filter(bean -> bean.type() == type)
-          .map(SupervisedBean::policy)
-          .findFirst();
-      List<String> schedules = unusableSchedules.getOrDefault(type, List.of());
-      EjbConversion conversion = new EjbConversion(
-          declared.type(),
-          policy.orElse(BeanPolicy.DEFAULT),
-          found.exceptions(),
-          interceptors,
-          container);
-      Optional<String> objection = conversion.objection(schedules);
-      if (objection.isPresent()) {
-        objectTo(type, objection.get());
-      } else if (policy.isPresent()) { // a disabled or replaced bean has no children
-        problems.addAll(schedules);
-        conversion.hazard().ifPresent(problems::add);
-        conversion.warn();
-      }
-    });
+    types.forEach((type, declared) ->
+        EjbConversion.objection(declared.type()).ifPresent(objection -> objectTo(type, objection)));
+    for (SupervisedBean bean : configured) { // a disabled or replaced bean has no children
+      AnnotatedType<?> type = requireNonNull(types.get(bean.type())).type();
+      problems.addAll(unusableSchedules.getOrDefault(bean.type(), List.of()));
+      new EjbConversion(type, bean.policy(), found.exceptions(), interceptors, container)
+          .refusal()
+          .ifPresent(problems::add);
+    }
   }
 
   LibraryBeans libraries() {

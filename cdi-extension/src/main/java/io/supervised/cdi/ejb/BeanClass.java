@@ -88,14 +88,6 @@ final class BeanClass {
     return annotated.getJavaClass();
   }
 
-  /** The annotation that still makes the class an EJB. */
-  Optional<String> kind() {
-    return EjbApi.KINDS.stream()
-        .filter(kind -> annotated.getAnnotations().stream()
-            .anyMatch(each -> EjbApi.is(each.annotationType(), kind)))
-        .findFirst();
-  }
-
   Stream<Method> methods() {
     return methods.stream();
   }

@@ -5,7 +5,6 @@ import io.supervised.BeforeLastSnapshot;
 import io.supervised.Receive;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
-import io.supervised.cdi.ejb.Replacements.Replacement;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
 import jakarta.annotation.PostConstruct;
@@ -36,7 +35,7 @@ record DeclarationEdits(Class<?> type) {
             .flatMap(edits -> edits));
   }
 
-  private static Stream<Replacement> find(Map<String, Replacement> table, Class<?> element) {
+  private static Stream<String> find(Map<String, String> table, Class<?> element) {
     return PACKAGES.contains(element.getPackageName())
         ? Stream.ofNullable(table.get(element.getSimpleName()))
         : Stream.empty();
@@ -47,9 +46,7 @@ record DeclarationEdits(Class<?> type) {
         ? find(Replacements.INTERFACES, callbacks)
             .map(found -> new Edit(
                 type,
-                "the methods of " + callbacks.getSimpleName() + " are never called; "
-                    + found.remedy(),
-                found.unsafe()))
+                "the methods of " + callbacks.getSimpleName() + " are never called; " + found))
         : Stream.empty();
   }
 
@@ -60,8 +57,7 @@ record DeclarationEdits(Class<?> type) {
             .map(found -> new Edit(
                 place,
                 "@Resource " + resource.getSimpleName()
-                    + " exists only in an EJB, so the child can fail to start; " + found.remedy(),
-                found.unsafe())));
+                    + " exists only in an EJB, so the child can fail to start; " + found)));
   }
 
   private static Class<?> typeOf(Resource resource, AnnotatedElement place) {
@@ -77,20 +73,9 @@ record DeclarationEdits(Class<?> type) {
     return Stream.of(place.getDeclaredAnnotations()).flatMap(annotation -> {
       String name = annotation.annotationType().getSimpleName();
       return find(Replacements.ANNOTATIONS, annotation.annotationType())
-          .filter(found -> !takesEffect(name, place))
-          .map(found -> new Edit(
-              place,
-              "@" + name + " is ignored; " + found.remedy(),
-              found.unsafe() && countsInEjb(place) && !isRedundant(annotation, place)));
+          .filter(found -> countsInEjb(place) && !isRedundant(annotation, place))
+          .map(found -> new Edit(place, "@" + name + " is ignored; " + found));
     });
-  }
-
-  private boolean takesEffect(String annotation, AnnotatedElement place) {
-    return switch (annotation) {
-      case "EJB" -> place instanceof Member;
-      case "Schedule", "Schedules" -> countsInEjb(place);
-      default -> EjbApi.KINDS.contains(annotation) && place.equals(type);
-    };
   }
 
   /** An EJB container also ignores these annotations on a supertype, and on the methods of an interface. */

@@ -11,12 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A change that a supervised bean needs because it is no EJB.
+ * A change without which a supervised bean can give a wrong result, because it is no EJB.
  *
  * @param advice the fact and the remedy
- * @param unsafe whether the bean can give a wrong result without the change
  */
-record Edit(AnnotatedElement place, String advice, boolean unsafe) {
+record Edit(AnnotatedElement place, String advice) {
 
   /** One line for each advice, with all of its places, in the order of the edits. */
   static List<String> lines(Stream<Edit> edits) {

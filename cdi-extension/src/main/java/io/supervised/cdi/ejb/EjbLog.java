@@ -17,10 +17,4 @@ interface EjbLog extends BasicLogger {
       value =
           "Supervised bean %s relies on an EJB container, so it can give a wrong result. Make these edits, which the page 'Convert an EJB' explains:%s")
   String unsafe(String bean, String edits);
-
-  @Message(
-      id = 2811,
-      value =
-          "Supervised bean %s is no EJB, so only @Transactional gives its methods a transaction. Check these places with the page 'Convert an EJB':%s")
-  String ignored(String bean, String edits);
 }

@@ -44,24 +44,14 @@ record ExceptionEdits(BeanClass bean, BeanPolicy policy, CreatedExceptions creat
     String fact = "the @ApplicationException " + name;
     CallMode mode = CallMode.of(bean.type(), method);
     if (mode.atomic()) {
-      return rollback
-          ? Stream.empty()
-          : Stream.of(new Edit(
-              method,
-              fact
-                  + " rolls an atomic call back; return a result instead if the changes must remain",
-              false));
+      return Stream.empty(); // every exception rolls such a call back
     }
-    // The method may catch an exception that it does not declare.
-    boolean declared = List.of(method.getExceptionTypes()).contains(exception);
     List<Edit> edits = new ArrayList<>();
-    if (policy.crashesOn(exception)) {
-      boolean losesChanges = (!rollback && !mode.readOnly() && StateRules.hasState(bean.type()))
-          || bean.unkeptFields().findAny().isPresent();
+    if (policy.crashesOn(exception)
+        && ((!rollback && !mode.readOnly() && StateRules.hasState(bean.type()))
+            || bean.unkeptFields().findAny().isPresent())) {
       edits.add(new Edit(
-          method,
-          fact + " crashes the child; add keepOn = " + name + ".class to @Supervised",
-          declared && losesChanges));
+          method, fact + " crashes the child; add keepOn = " + name + ".class to @Supervised"));
     }
     boolean chosen = bean.transactional(method)
         .filter(
@@ -76,8 +66,7 @@ record ExceptionEdits(BeanClass bean, BeanPolicy policy, CreatedExceptions creat
               + (rollback
                   ? " commits the transaction; add rollbackOn = "
                   : " rolls the transaction back; add dontRollbackOn = ")
-              + name + ".class to @Transactional",
-          declared));
+              + name + ".class to @Transactional"));
     }
     return edits.stream();
   }

@@ -12,50 +12,42 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what the interceptors of a bean expect from an EJB container. */
 record InterceptorEdits(BeanClass bean, Collection<Interceptor<?>> enabled, BeanManager container) {
 
-  /** The interceptors of libraries often serve both EJBs and other beans, so only a timer makes them a subject. */
+  /** The interceptors of libraries often serve both EJBs and other beans, so only those of the application count. */
   Stream<Edit> edits() {
     ApplicationClasses application = ApplicationClasses.of(List.of(bean.type()));
-    Set<Class<?>> ofTimers = bean.methods()
-        .filter(BeanClass::isTimer)
-        .flatMap(this::interceptorsOf)
-        .collect(Collectors.toSet());
-    Set<Class<?>> listed = bean.methods().flatMap(this::listedFor).collect(Collectors.toSet());
-    return bean.methods().flatMap(this::interceptorsOf).distinct().flatMap(interceptor -> {
-      boolean own = listed.contains(interceptor) || application.contains(interceptor);
-      boolean timed = ofTimers.contains(interceptor);
-      return Stream.concat(
-          own || timed ? aroundTimeout(interceptor, own && timed) : Stream.empty(),
-          own && interceptor != bean.type()
-              ? new DeclarationEdits(interceptor).edits()
-              : Stream.empty());
-    });
+    return bean.methods()
+        .flatMap(method -> interceptorsOf(method, application)
+            .flatMap(interceptor -> Stream.concat(
+                BeanClass.isTimer(method) ? aroundTimeout(interceptor) : Stream.empty(),
+                interceptor == bean.type()
+                    ? Stream.empty()
+                    : new DeclarationEdits(interceptor).edits())));
   }
 
-  private static Stream<Edit> aroundTimeout(Class<?> interceptor, boolean unsafe) {
+  private static Stream<Edit> aroundTimeout(Class<?> interceptor) {
     return BeanClass.methodsOf(interceptor).stream()
         .filter(method -> method.isAnnotationPresent(AroundTimeout.class)
             && !method.isAnnotationPresent(AroundInvoke.class))
-        .map(method -> new Edit(
-            method,
-            "@AroundTimeout is ignored, because a timer is an ordinary call; use @AroundInvoke in an interceptor of the timer's method",
-            unsafe));
+        .map(
+            method -> new Edit(
+                method,
+                "@AroundTimeout is ignored, because a timer is an ordinary call; use @AroundInvoke in an interceptor of the timer's method"));
   }
 
   /** The bean class is among them, because it can have interceptor methods too. */
-  private Stream<Class<?>> interceptorsOf(Method method) {
+  private Stream<Class<?>> interceptorsOf(Method method, ApplicationClasses application) {
     List<Annotation> present = bean.annotationsFor(method);
     Stream<Class<?>> bound = enabled.stream()
         .filter(interceptor -> !interceptor.getInterceptorBindings().isEmpty()
             && interceptor.getInterceptorBindings().stream()
                 .allMatch(binding -> isAmong(binding, present)))
-        .map(Interceptor::getBeanClass);
+        .<Class<?>>map(Interceptor::getBeanClass)
+        .filter(application::contains);
     return Stream.concat(Stream.of(bean.type()), Stream.concat(listedFor(method), bound));
   }
 

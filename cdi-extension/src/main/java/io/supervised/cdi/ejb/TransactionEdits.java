@@ -16,12 +16,7 @@ record TransactionEdits(BeanClass bean) {
 
   Stream<Edit> edits() {
     return isManagedBy("BEAN")
-        ? bean.businessMethods()
-            .filter(this::hasTransaction)
-            .map(method -> new Edit(
-                method,
-                "a UserTransaction fails within @Transactional, despite @TransactionManagement(BEAN); use only one of the two",
-                false))
+        ? Stream.empty()
         : Stream.concat(
             bean.businessMethods()
                 .flatMap(
@@ -29,11 +24,6 @@ record TransactionEdits(BeanClass bean) {
             bean.methods()
                 .filter(BeanClass::isLifeCycleCallback)
                 .flatMap(method -> ofCallback(method).stream()));
-  }
-
-  /** Whether the conversion of an EJB adds {@code @Transactional} to its class. */
-  boolean needsClassAnnotation() {
-    return bean.kind().isPresent() && !isManagedBy("BEAN");
   }
 
   /** Whether a method has a transaction once the edits are made. */
@@ -44,7 +34,7 @@ record TransactionEdits(BeanClass bean) {
   private boolean hasTransaction(Method method) {
     return bean.transactional(method)
         .map(own -> WITH_TRANSACTION.contains(own.value()))
-        .orElseGet(this::needsClassAnnotation);
+        .orElse(false);
   }
 
   private boolean isManagedBy(String manager) {
@@ -64,15 +54,14 @@ record TransactionEdits(BeanClass bean) {
   /** A child does not join the transaction of its caller, so it only matters whether a method has one. */
   private Optional<Edit> compare(Method method, TxType wanted) {
     String fact = "@TransactionAttribute(" + wanted + ") is ignored";
-    if (wanted == TxType.MANDATORY) {
-      return Optional.of(new Edit(
-          method,
-          fact
-              + ", and a child never joins the transaction of its caller; use @Transactional if the method may commit on its own, or else move it to an EJB",
-          !hasTransaction(method)));
-    }
-    if (WITH_TRANSACTION.contains(wanted) == hasTransaction(method)) {
+    if (WITH_TRANSACTION.contains(wanted) == hasTransaction(method) || wanted == TxType.SUPPORTS) {
       return Optional.empty();
+    } else if (wanted == TxType.MANDATORY) {
+      return Optional.of(
+          new Edit(
+              method,
+              fact
+                  + ", and a child never joins the transaction of its caller; use @Transactional if the method may commit on its own, or else move it to an EJB"));
     }
     boolean overruled = method.isAnnotationPresent(Transactional.class)
         && EjbApi.on(method, ATTRIBUTE).isEmpty();
@@ -83,18 +72,16 @@ record TransactionEdits(BeanClass bean) {
             (EjbApi.onMethodOrClass(method, ATTRIBUTE).isPresent()
                     ? fact
                     : "@TransactionManagement(CONTAINER) is ignored")
-                + "; use @Transactional(TxType." + wanted + ")",
-            wanted != TxType.SUPPORTS));
+                + "; use @Transactional(TxType." + wanted + ")"));
   }
 
-  /** The callbacks of a singleton have a transaction by default. */
   private Optional<Edit> ofCallback(Method method) {
     return declared(method)
-        .or(() -> bean.kind().filter("Singleton"::equals).map(kind -> TxType.REQUIRED))
+        .filter(any -> EjbApi.on(method, ATTRIBUTE).isPresent())
         .filter(WITH_TRANSACTION::contains)
-        .map(wanted -> new Edit(
-            method,
-            "a life-cycle callback has no transaction, whatever its @TransactionAttribute; if it writes to a database, do that in a @Transactional method of another bean",
-            EjbApi.on(method, ATTRIBUTE).isPresent()));
+        .map(
+            wanted -> new Edit(
+                method,
+                "a life-cycle callback has no transaction, whatever its @TransactionAttribute; if it writes to a database, do that in a @Transactional method of another bean"));
   }
 }

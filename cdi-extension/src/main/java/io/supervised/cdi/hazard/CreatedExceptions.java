@@ -1,6 +1,7 @@
 package io.supervised.cdi.hazard;
 
 import io.supervised.cdi.hazard.CallGraph.Site;
+import io.supervised.engine.base.stub.MemberUse.Kind;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -10,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the application's exceptions that a method creates, itself or in the code that it calls. Not thread-safe. */
+/** Finds the application's exceptions that a method creates, itself or in the code that it calls, outside any try block that could catch them. Not thread-safe. */
 public final class CreatedExceptions {
 
   private final CallGraph graph;
@@ -33,15 +34,21 @@ public final class CreatedExceptions {
     }
     return CallGraph.<Executable>closure(
             Stream.of(method),
-            caller -> graph
-                .sitesIn(caller)
+            caller -> uncaughtIn(caller)
                 .flatMap(graph::calleesOf)
                 .filter(callee -> isFollowed(callee, bean)))
         .stream()
-        .flatMap(graph::sitesIn)
+        .flatMap(this::uncaughtIn)
         .flatMap(graph::createdBy)
         .filter(all::contains)
         .filter(wanted);
+  }
+
+  private Stream<Site> uncaughtIn(Executable method) {
+    // The code that gets a lambda may catch its exceptions.
+    return graph
+        .sitesIn(method)
+        .filter(site -> !site.use().caught() && site.step().kind() != Kind.LAMBDA);
   }
 
   /** The constructor of an exception would seem to create its superclass. */

@@ -23,7 +23,34 @@ class EjbApiTest {
       "InterceptorBinding",
       "Interceptors",
       "InvocationContext");
-  private static final Set<String> WITH_OWN_RULE = Set.of("ApplicationException", "AroundTimeout");
+  private static final Set<String> WITH_OWN_RULE = Set.of(
+      "ApplicationException",
+      "AroundTimeout",
+      "Asynchronous",
+      "MessageDriven",
+      "Schedule",
+      "Schedules",
+      "Singleton",
+      "Stateful",
+      "Stateless",
+      "TransactionAttribute",
+      "TransactionManagement");
+
+  /** No result depends on these, or their absence is an error of the container. */
+  private static final Set<String> HARMLESS = Set.of(
+      "AccessTimeout",
+      "ConcurrencyManagement",
+      "EJB",
+      "EJBs",
+      "ExcludeDefaultInterceptors",
+      "Init",
+      "Local",
+      "LocalBean",
+      "LocalHome",
+      "Lock",
+      "Remote",
+      "RemoteHome",
+      "Startup");
 
   /** Clients, containers or other annotations use these. A container neither injects them nor calls a bean through them. */
   private static final Set<String> NOT_OF_A_BEAN = Set.of(
@@ -52,6 +79,7 @@ class EjbApiTest {
     assertThat(Stream.of(
                 WORKING,
                 WITH_OWN_RULE,
+                HARMLESS,
                 NOT_OF_A_BEAN,
                 Replacements.ANNOTATIONS.keySet(),
                 Replacements.INTERFACES.keySet(),

@@ -172,6 +172,10 @@ final class FormerEjbs {
 
     @Transactional
     public void refuse() throws Inherits, Undo, Unmarked {}
+
+    public void undeclared() {
+      throw new Alone();
+    }
   }
 
   @Supervised
@@ -267,7 +271,11 @@ final class FormerEjbs {
     }
 
     public void undeclared() {
-      check();
+      try {
+        check();
+      } catch (Alone expected) {
+        count++;
+      }
     }
 
     private void check() {
@@ -295,7 +303,7 @@ final class FormerEjbs {
 
   @Supervised
   static class Accepting extends Base {
-    @AcceptUnsafe({"SUPV02810", "SUPV02811"})
+    @AcceptUnsafe("SUPV02810")
     Accepting() {}
   }
 

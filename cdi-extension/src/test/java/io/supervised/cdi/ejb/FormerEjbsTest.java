@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.supervised.cdi.Application;
-import io.supervised.cdi.LogBook;
 import io.supervised.cdi.ejb.FormerEjbs.Accepting;
 import io.supervised.cdi.ejb.FormerEjbs.Bound;
 import io.supervised.cdi.ejb.FormerEjbs.Conversation;
@@ -29,14 +28,12 @@ import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys the wrong and the right beans of {@link FormerEjbs} once each. */
 @SuppressWarnings("NullAway") // the deployments set the fields
@@ -44,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormerEjbsTest {
 
   private static String refusal;
-  private static String warnings;
+
   private static Application right;
 
   /** Gives resources a default scope, as RESTEasy does: with a literal that does not implement the annotation. */
@@ -67,19 +64,15 @@ class FormerEjbsTest {
                 Scoped.class)
             .close())
         .getMessage();
-    try (LogBook log = new LogBook()) {
-      right = deploy(
-          Right.class,
-          Bound.class,
-          Stereotyped.class,
-          Mixed.class,
-          Accepting.class,
-          Propagating.class,
-          Intercepted.class);
-      warnings = log.lines().stream()
-          .filter(line -> line.startsWith("SUPV02811"))
-          .collect(Collectors.joining("\n"));
-    }
+
+    right = deploy(
+        Right.class,
+        Bound.class,
+        Stereotyped.class,
+        Mixed.class,
+        Accepting.class,
+        Propagating.class,
+        Intercepted.class);
   }
 
   private static Application deploy(Class<?>... beans) {
@@ -108,6 +101,9 @@ class FormerEjbsTest {
       Wrong.refuse()     | keepOn = Inherits.class
       Wrong.refuse()     | dontRollbackOn = Inherits.class
       Wrong.refuse()     | rollbackOn = Undo.class
+      Wrong.undeclared() | keepOn = Alone.class
+      Single.timers      | remind
+      $Single:           | @Transactional
       Wrong:             | TimedObject
       Wrong:             | CallerIdentity.runAs
       Wrong:             | @DependsOn
@@ -127,52 +123,6 @@ class FormerEjbsTest {
   @Test
   void what_an_ejb_does_not_inherit_is_not_refused() {
     assertThat(refusal).doesNotContain("overridden()", "Unmarked");
-  }
-
-  @Test
-  void the_refusal_of_a_singleton_lists_all_edits() {
-    assertThat(refusal.split("\n  SUPV", -1))
-        .filteredOn(problem -> problem.contains("$Single:"))
-        .isNotEmpty()
-        .allSatisfy(problem -> assertThat(problem)
-            .containsSubsequence(
-                "@Transactional",
-                "@Keep",
-                "[count]",
-                "@Singleton",
-                "keepOn = Refusal",
-                "dontRollbackOn = Refusal",
-                "@Startup",
-                "TimerService",
-                "hidden()",
-                "@EJB"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "@Startup",
-        "@Lock",
-        "@Local",
-        "View.viewed()",
-        "View.tick()",
-        "Right.equal()",
-        "Right.later()",
-        "Right.wake()",
-        "Right.atomic()",
-        "Right.read()",
-        "Mixed.both()",
-        "Right.undeclared()",
-        "Bound.around()"
-      })
-  void what_can_be_right_is_only_a_warning(String subject) {
-    assertThat(warnings).contains(subject);
-  }
-
-  @Test
-  void what_works_or_is_accepted_is_not_reported() {
-    assertThat(warnings)
-        .doesNotContain("refuse()", "own()", "Accepting", "Propagating", "Intercepted");
   }
 
   @Test
