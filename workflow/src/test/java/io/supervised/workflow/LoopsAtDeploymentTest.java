@@ -21,7 +21,7 @@ class LoopsAtDeploymentTest {
       Set<String> items, Map<String, Integer> prices, Set<DayOfWeek> days, Set<String> tags) {
     Order {
       items = Set.copyOf(items);
-      prices = Map.copyOf(prices);
+      prices = prices == null ? Map.of() : Map.copyOf(prices);
       days = new HashSet<>(days);
     }
   }

@@ -107,16 +107,16 @@ record ShuffledLoops(CallGraph graph, Class<?> workflow, ValueFlow flow, StepSea
       return owner.isAssignableFrom(workflow) && isShuffledConstant(field);
     }
     return (owner.isRecord() || owner.isAssignableFrom(workflow))
-        && areShuffled(
-            graph
-                .methodsOf(owner)
-                .flatMap(graph::sitesIn)
-                .filter(site -> site.step().kind() == Kind.WRITE
-                    && site.owner() == owner
-                    && site.name().equals(field.getName()))
-                .flatMap(write -> ValueFlow.operand(write, 1)),
-            hasEnumKeys(field),
-            seen);
+        && graph
+            .methodsOf(owner)
+            .flatMap(graph::sitesIn)
+            .filter(site -> site.step().kind() == Kind.WRITE
+                && site.owner() == owner
+                && site.name().equals(field.getName()))
+            .flatMap(write -> ValueFlow.operand(write, 1))
+            .filter(assigned -> !seen.contains(assigned))
+            .anyMatch(assigned ->
+                areShuffled(Stream.of(assigned), hasEnumKeys(field), new HashSet<>(seen)));
   }
 
   private static boolean isShuffledConstant(Field field) {
