@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The steps that would count as done although their future can fail, and the right ones that resemble them. */
-@SuppressWarnings({"FutureReturnValueIgnored", "CheckReturnValue", "UnusedVariable"}) // the mistake
+@SuppressWarnings({"FutureReturnValueIgnored", "CheckReturnValue"}) // the mistake
 class DiscardedFuturesTest {
 
   private static final List<String> RECEIVERS = List.of("ada", "bob");
@@ -88,7 +88,7 @@ class DiscardedFuturesTest {
       return send("second").join();
     }));
     assertRefused(steps -> steps.run("variable", key -> {
-      CompletableFuture<String> unused = send(key);
+      var _ = send(key);
     }));
   }
 
