@@ -224,9 +224,6 @@ public final class SupervisedRuntime {
       ExtensionLog.LOG.noBeans();
     } else {
       deployment.warn(configured, configuration.calls().allowed(), loader);
-      if (!testWithoutDatabase) {
-        config.logProductionGaps(configuration);
-      }
     }
     serverResources = config.serverResources();
     application = loader;

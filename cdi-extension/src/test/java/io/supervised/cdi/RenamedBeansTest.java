@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A release that renames a bean without {@code @FormerNames} does not start, and the releases that resemble it do. */
 @Tag("nodes")
+@Tag("proves:lost-changes")
 class RenamedBeansTest {
 
   private final int port = TestPorts.draw();

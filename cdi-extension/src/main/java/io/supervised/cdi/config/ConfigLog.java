@@ -11,7 +11,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 300 to 329, 1200 to 1299, and 7000 to 7019. */
+/** Ids 300 to 329, and 1200 to 1299. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface ConfigLog extends BasicLogger {
 
@@ -94,8 +94,4 @@ interface ConfigLog extends BasicLogger {
               + " supervised.transport.dns or supervised.transport.hosts. If no second pod ever runs, not even during an update, set"
               + " supervised.transport.bind-address=127.0.0.1")
   String discoveryNotChosen();
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(id = 7000, value = "The production set-up of this node is incomplete. Also set %s")
-  void productionIncomplete(String missing);
 }

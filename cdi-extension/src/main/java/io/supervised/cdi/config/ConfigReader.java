@@ -238,14 +238,6 @@ public final class ConfigReader {
     return node.admin().isEnabled() ? named.with(node.admin().withSettings(keys.given())) : named;
   }
 
-  /** Warns of the settings that a node lacks, if {@code supervised.data-source} shows that it is meant for production. */
-  public void logProductionGaps(Configuration node) {
-    List<String> missing = ProductionGaps.of(node);
-    if (!missing.isEmpty() && keys.raw(ProductionDefaults.KEY).isPresent()) {
-      ConfigLog.LOG.productionIncomplete(String.join(", ", missing));
-    }
-  }
-
   /**
    * Reports each key that was never read: as a problem if it is a misspelling of a known one, and otherwise as a warning. Called after all
    * keys were read.

@@ -2,12 +2,10 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.cdi.LogBook;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -64,31 +62,5 @@ class ProductionDefaultsTest {
         .singleElement()
         .asString()
         .contains("SUPV00300", "supervised.data-source");
-  }
-
-  @Test
-  void the_start_lists_what_production_still_needs() {
-    settings.put("supervised.cluster.name", "shop-production");
-    assertThat(gaps())
-        .singleElement()
-        .asString()
-        .contains("SUPV07000", "supervised.transport.secret", "supervised.admin.port")
-        .doesNotContain("supervised.cluster.name", "supervised.data-source");
-
-    settings.put("supervised.transport.secret", "0123456789abcdef0123456789abcdef");
-    settings.put("supervised.admin.port", "17700");
-    settings.put("supervised.admin.token", "0123456789abcdef0123456789abcdef");
-    assertThat(gaps()).isEmpty();
-
-    settings.clear();
-    assertThat(gaps()).isEmpty();
-  }
-
-  private List<String> gaps() {
-    try (LogBook log = new LogBook("io.supervised.config")) {
-      ConfigReader reader = TestSettings.reader(settings);
-      reader.logProductionGaps(reader.node());
-      return log.lines();
-    }
   }
 }

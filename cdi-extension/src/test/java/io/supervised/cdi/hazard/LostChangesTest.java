@@ -30,10 +30,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The wrong beans share one deployment, and so do the right ones that resemble them. */
 @SuppressWarnings({"NullAway", "UnusedVariable", "UnusedMethod"})
+@Tag("proves:lost-changes")
 class LostChangesTest {
 
   static class Tally {

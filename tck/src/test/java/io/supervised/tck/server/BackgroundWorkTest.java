@@ -71,9 +71,6 @@ class BackgroundWorkTest {
 
   private void submitExports() throws IOException {
     awaitBothMembers();
-    for (ServerNode node : nodes) {
-      assertThat(node.said()).as("what production lacks").doesNotContain("SUPV07000");
-    }
     childrenOf("export").forEach(export -> ask(nodes.get(0), "submit?" + export));
     awaitWorkOnBothNodes();
   }

@@ -102,9 +102,6 @@ class OrderServiceTest {
     awaitBothNodes();
     a.as(MANAGER).send(Request.restock(ShopLoad.SKU, STOCK)).ok();
     results.clusterFormed();
-    for (ServerNode node : nodes) {
-      assertThat(node.said().lines()).noneMatch(line -> line.contains("SUPV07000"));
-    }
   }
 
   @Test

@@ -82,7 +82,10 @@ final class ShopWar {
     Path war = folder.resolve("shop.war");
     try (JarFileWriter out = new JarFileWriter(war)) {
       ClassFiles.besides(member).addTo(out, CLASSES, file -> true);
-      out.add(SETTINGS, ProductionGuide.block("Settings").getBytes(UTF_8));
+      out.add(
+          SETTINGS,
+          (ProductionGuide.block("Settings") + ProductionGuide.block("Before you admit traffic"))
+              .getBytes(UTF_8));
       for (String resource : resources) {
         out.add(
             CLASSES + resource, Files.readAllBytes(SOURCES.resolve("resources").resolve(resource)));

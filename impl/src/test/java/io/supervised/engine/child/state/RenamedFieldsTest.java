@@ -18,9 +18,11 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rename without {@code @FormerNames} is refused, and the changes that resemble one are not. */
+@Tag("proves:lost-changes")
 class RenamedFieldsTest {
 
   static class Summed {
