@@ -203,8 +203,8 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3520,
       value =
-          "%d idempotency keys were evicted before the end of their retention, most recently by child"
-              + " '%s', so their duplicates would run again. Raise @DeliveryPolicy(maxKeyBytes)")
+          "The outcomes of %d keyed calls were evicted before the end of their retention, most recently by child"
+              + " '%s'. A repetition of such a call does not run, but gets no result. Raise @DeliveryPolicy(maxKeyBytes)")
   String keysEvicted(long count, String child);
 
   @Message(
@@ -279,13 +279,6 @@ public interface LedgerLog extends BasicLogger {
               + " does not match @Supervised(names) of its bean. Correct the name")
   IllegalArgumentException impossibleReceiver(String receiver);
 
-  @Message(
-      id = 4302,
-      value =
-          "%d reliable messages were dropped, because their receiver does not exist and the outbox"
-              + " is full for it, most recently of child '%s'. Stop sending to that receiver, or declare"
-              + " an @Undeliverable method")
-  String overflowDropped(long count, String child);
 
   @Message(
       id = 4303,
