@@ -199,14 +199,6 @@ public interface ExtensionLog extends BasicLogger {
   String expiryEndsTimer(
       String bean, String method, @FormatWith(DurationText.class) Duration expireAfter);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 1802,
-      value =
-          "%s has state and transactions, and its method %s() is @Concurrent. A rollback also discards what that method changed meanwhile."
-              + " Add @ReadOnly if it changes nothing, or remove @Concurrent")
-  void concurrentWithTransactions(String bean, String method);
-
   @Message(
       id = 1803,
       value =

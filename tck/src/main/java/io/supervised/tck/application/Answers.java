@@ -7,6 +7,7 @@ import io.supervised.Supervisor;
 import io.supervised.tck.application.unit.SavingsOffice;
 import io.supervised.tck.library.Stowaway;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.stream.Collectors;
@@ -30,6 +31,12 @@ public class Answers {
 
   @Inject
   Diary diary;
+
+  @Inject
+  Visit visit;
+
+  @Inject
+  Instance<RequestContextController> requests;
 
   @Inject
   Lookout lookout;
@@ -119,12 +126,27 @@ public class Answers {
         supervisor.child(Surroundings.class, "surroundings@" + node).proxy();
     return switch (question) {
       case "classLoader" -> Boolean.toString(there.classLoader());
-      case "request" -> Integer.toString(there.request());
+      case "request" -> Integer.toString(askInUsedRequest(there));
       case "thread" -> there.thread();
       case "naming" -> there.naming();
       case "transaction" -> there.payInTransaction() + "\n" + there.payWithoutTransaction();
       default -> throw new IllegalArgumentException("no such question: " + question);
     };
+  }
+
+  /** The child must not count the question that the caller's request has seen. */
+  private int askInUsedRequest(Surroundings there) {
+    RequestContextController request = requests.get();
+    boolean activated = request.activate();
+    try {
+      visit.question();
+      return there.request();
+    } finally {
+      if (activated) {
+        request.deactivate();
+      }
+      requests.destroy(request);
+    }
   }
 
   private static String place(ChildInfo child) {

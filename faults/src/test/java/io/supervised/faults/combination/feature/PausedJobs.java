@@ -42,7 +42,7 @@ public final class PausedJobs implements Feature {
     @Keep
     boolean wasRead;
 
-    int polls; // not kept, so that no run needs the store
+    transient int polls; // not kept, so that no run needs the store
 
     @Every("50ms")
     void poll() {

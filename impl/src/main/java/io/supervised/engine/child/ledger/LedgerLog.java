@@ -279,7 +279,6 @@ public interface LedgerLog extends BasicLogger {
               + " does not match @Supervised(names) of its bean. Correct the name")
   IllegalArgumentException impossibleReceiver(String receiver);
 
-
   @Message(
       id = 4303,
       value = "%d reliable messages of everyNode children, for example of '%s', are not delivered"

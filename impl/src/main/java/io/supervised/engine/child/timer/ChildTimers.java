@@ -360,8 +360,7 @@ public final class ChildTimers {
 
     @Override
     public boolean countsAsUse() {
-      return owed == null || period == null
-          ? source != Source.ENGINE
+      return (owed == null || period == null) ? source != Source.ENGINE
           : child
               .bean()
               .policy()
