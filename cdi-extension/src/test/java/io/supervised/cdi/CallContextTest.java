@@ -206,7 +206,6 @@ class CallContextTest {
         Map.of(
             "supervised.node.name",
             name,
-            
             "supervised.context.roles",
             "auditor",
             "supervised.context.mdc",
@@ -373,15 +372,11 @@ class CallContextTest {
   }
 
   @Test
-  void deployment_warns_of_ineffective_annotations_and_refuses_duplicate_propagators() {
-    LogBook log = new LogBook();
-    try {
-      assertThatThrownBy(() -> Application.start(
-              TestPorts.draw(), Map.of(), Risky.class, Tenant.class, SecondTenant.class))
-          .hasStackTraceContaining("SUPV02826");
-      assertThat(log.lines()).asString().contains( "SUPV02802");
-    } finally {
-      log.close();
-    }
+  void the_deployment_refuses_asynchronous_methods_and_duplicate_propagators() {
+    assertThatThrownBy(() -> Application.start(TestPorts.draw(), Map.of(), Risky.class))
+        .hasStackTraceContaining("SUPV02802");
+    assertThatThrownBy(() -> Application.start(
+            TestPorts.draw(), Map.of(), Tenant.class, SecondTenant.class, Form.class, Login.class))
+        .hasStackTraceContaining("SUPV02826");
   }
 }

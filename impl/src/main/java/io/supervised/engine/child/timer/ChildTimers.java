@@ -360,7 +360,8 @@ public final class ChildTimers {
 
     @Override
     public boolean countsAsUse() {
-      return (owed == null || period == null) ? source != Source.ENGINE
+      return (owed == null || period == null)
+          ? source != Source.ENGINE
           : child
               .bean()
               .policy()
