@@ -492,7 +492,7 @@ public class RollingDeploymentTest {
                 null,
                 "-proc:none",
                 "-nowarn",
-                "-parameters",
+                "-g",
                 "-cp",
                 String.join(File.pathSeparator, classPath),
                 source.toString()))

@@ -3,6 +3,7 @@ package io.supervised.engine.base.stub;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -79,6 +81,28 @@ public final class MethodCode {
           .putInt(VERSION_OFFSET, Opcodes.V17)
           .array();
     }
+  }
+
+  /** The names of an instance method's parameters in the debug information of its class file; empty without that. */
+  public static List<String> parameterNames(Method declared) {
+    List<String> names = new ArrayList<>();
+    try {
+      String signature = declared.getName() + Type.getMethodDescriptor(declared);
+      MethodNode code =
+          new MethodCode(classFile(declared.getDeclaringClass()), signature, 0).method;
+      int next = 1;
+      for (Type type : Type.getArgumentTypes(declared)) {
+        int slot = next;
+        next += type.getSize();
+        code.localVariables.stream()
+            .filter(each -> each.index == slot)
+            .findFirst()
+            .ifPresent(each -> names.add(each.name));
+      }
+    } catch (IOException | RuntimeException unreadable) {
+      return List.of();
+    }
+    return names.size() == declared.getParameterCount() ? names : List.of();
   }
 
   /** Without labels and frames. */

@@ -2,6 +2,7 @@ package io.supervised.engine.call.contract;
 
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.base.stub.MethodCode;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.state.Rollout.Gap;
@@ -107,19 +108,32 @@ public final class MethodContract {
         .filter(GUARANTEES::contains)
         .forEach(name -> add("guarantee", name));
     DeclaredType owner = DeclaredType.of(bean);
+    List<String> names = parameterNames(method);
     int position = 0;
     for (Parameter parameter : method.getParameters()) {
       DeclaredType type = owner.typeIn(method, parameter.getParameterizedType());
       addType("argument " + ++position, type);
       visit("argument", type, false);
-      if (parameter.isNamePresent()) {
-        positions.put(type + " " + parameter.getName(), position);
-        add("parameter", type + " " + parameter.getName(), Integer.toString(position));
+      if (!names.isEmpty()) {
+        String described = type + " " + names.get(position - 1);
+        positions.put(described, position);
+        add("parameter", described, Integer.toString(position));
       }
     }
     DeclaredType result = owner.typeIn(method, method.getGenericReturnType());
     addType(RESULT, result);
     visit(RESULT, result, false);
+  }
+
+  /** Empty if they are unknown. The class file is read only if two parameters could be swapped without a change of the signature. */
+  private static List<String> parameterNames(Method method) {
+    List<Parameter> parameters = List.of(method.getParameters());
+    if (parameters.stream().allMatch(Parameter::isNamePresent)) {
+      return parameters.stream().map(Parameter::getName).toList();
+    }
+    return parameters.stream().map(Parameter::getType).distinct().count() < parameters.size()
+        ? MethodCode.parameterNames(method)
+        : List.of();
   }
 
   private void add(String... fact) {
