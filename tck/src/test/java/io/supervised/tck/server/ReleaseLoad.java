@@ -90,7 +90,7 @@ final class ReleaseLoad implements AutoCloseable {
       place(balancer.any(), id, values);
     }
     // This creates an order that is not placed yet.
-    String holder = send(balancer.any(), details(id)).member("holder");
+    String holder = send(balancer.any(), Request.get(path + "/holder")).member("release");
     Target target = balancer.newest();
     if (change == Change.FIELD) {
       place(target, id, values);

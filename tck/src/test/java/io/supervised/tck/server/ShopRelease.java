@@ -18,7 +18,8 @@ final class ShopRelease {
   /** {@code ship} removes the new constant from the state, as the manual demands before a rollback ends. */
   private static final String ORDER = """
         public enum Shipping { STANDARD <<|, EXPRESS>> }
-        public record Details(int holder, Summary summary, String shipped <<|, String greeting, int points>>) {}
+        public record Holder(int release) {}
+        public record Details(Summary summary, String shipped <<|, String greeting, int points>>) {}
         <<|public record Bonus(int points) {}>>
 
         @Keep private Shipping shipping = Shipping.STANDARD;
@@ -30,7 +31,8 @@ final class ShopRelease {
         public void ship() { shipped = shipping.name(); shipping = Shipping.STANDARD; }
         <<|public void greet(String text) { greeting = text; }>>
         <<|@Receive void rewarded(Bonus bonus) { points += bonus.points(); }>>
-        @ReadOnly public Details details() { return new Details(<<1|2>>, summary(), shipped <<|, greeting, points>>); }
+        @ReadOnly public Holder holder() { return new Holder(<<1|2>>); }
+        @ReadOnly public Details details() { return new Details(summary(), shipped <<|, greeting, points>>); }
       """;
 
   private static final String STOCK = """
@@ -38,6 +40,8 @@ final class ShopRelease {
       """;
 
   private static final String ORDER_RESOURCE = """
+        @GET @Path("{id}/holder")
+        public Order.Holder holder(@PathParam("id") String id) { return orders.get(id).holder(); }
         @GET @Path("{id}/details")
         public Order.Details details(@PathParam("id") String id) { return orders.get(id).details(); }
 
