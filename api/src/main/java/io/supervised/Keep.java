@@ -35,7 +35,8 @@ import java.lang.annotation.Target;
  *
  * <p>Fields are matched by name or {@link FormerNames}, at any depth. A new field keeps its initial
  * value, and the value of a removed field is retained for a rollback. If a saved value does not fit
- * its field, the child does not start and the state is unchanged; see {@link Migration}.
+ * its field, or may belong to a renamed one, the child does not start and the state is unchanged; see {@link Migration}
+ * and {@link Removed}.
  *
  * <p>Values are read between calls, but concurrently with a {@link Run} method and
  * {@link Concurrent} calls.
