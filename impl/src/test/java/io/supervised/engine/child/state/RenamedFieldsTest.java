@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A rename without {@code @FormerNames} is refused, and the changes that resemble one are not. */
 @Tag("proves:lost-changes")
+@SuppressWarnings("SameNameButDifferent") // as in two releases
 class RenamedFieldsTest {
 
   static class Summed {
