@@ -46,7 +46,8 @@ public final class QueuedStages extends RecursiveAction {
   }
 
   private static boolean isStageNext() {
-    return peekNextLocalTask() instanceof AsynchronousCompletionTask;
+    return peekNextLocalTask() instanceof AsynchronousCompletionTask stage
+        && stage instanceof Runnable;
   }
 
   private static List<ForkJoinTask<?>> takeStages() {
@@ -70,6 +71,7 @@ public final class QueuedStages extends RecursiveAction {
     for (; size > 1; size /= 2) {
       var _ = new QueuedStages(stages.subList(size / 2, size)).fork();
     }
-    stages.subList(0, size).forEach(ForkJoinTask::quietlyInvoke);
+    // A stage never completes as a task, so invoking it as one would block this worker for ever.
+    stages.subList(0, size).forEach(stage -> ((Runnable) stage).run());
   }
 }

@@ -48,6 +48,9 @@ class QueuedStagesTest {
     pool.execute(task);
     task.get(SOON.toSeconds(), SECONDS);
     pool.shutdown();
+    assertThat(pool.awaitTermination(SOON.toSeconds(), SECONDS))
+        .as("the workers are free")
+        .isTrue();
     assertThat(ran).hasSize(1001).doesNotHaveDuplicates();
   }
 }
