@@ -21,9 +21,11 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A deployment refuses the restrictions that cannot hold, and asks for no user that no bean needs. */
+@Tag("proves:roles")
 class RolesAtDeploymentTest {
 
   interface Closable {

@@ -42,9 +42,11 @@ import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Without any setting, roles hold on a node with the beans, and on a client that has only their interfaces. */
+@Tag("proves:roles")
 class RolesTest {
 
   private static final String TOKEN = "only-for-the-test-of-roles";
