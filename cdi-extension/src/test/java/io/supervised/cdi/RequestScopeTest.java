@@ -210,6 +210,16 @@ class RequestScopeTest {
   }
 
   @SupervisedEntity
+  static class Handed extends Reader {
+    static final AtomicReference<Tenant> TENANT = new AtomicReference<>();
+
+    @Override
+    String read() {
+      return TENANT.get().id();
+    }
+  }
+
+  @SupervisedEntity
   static class Intercepted extends Reader {
     @Override
     @Stamped
@@ -276,6 +286,7 @@ class RequestScopeTest {
         Produced.class,
         Observed.class,
         LookedUp.class,
+        Handed.class,
         Intercepted.class,
         Nesting.class,
         Plain.class);
@@ -307,6 +318,7 @@ class RequestScopeTest {
   void beginRequest() {
     request = application.get(RequestContextController.class);
     request.activate();
+    Handed.TENANT.set(application.get(Tenant.class));
     application.get(Tenant.class).id("acme");
   }
 

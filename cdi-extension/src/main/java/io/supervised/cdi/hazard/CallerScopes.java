@@ -177,11 +177,15 @@ public final class CallerScopes {
       // Nothing shows what a bean of an extension does.
       boolean isSynthetic = container.getBeans(type, Any.Literal.INSTANCE).isEmpty()
           || Modifier.isAbstract(type.getModifiers());
-      found |= isSynthetic
-          || Stream.concat(Stream.of(bean), container.getBeans(type, Any.Literal.INSTANCE).stream())
-              .anyMatch(each -> !SHARED_SCOPES.contains(each.getScope()));
+      found |= isSynthetic || !SHARED_SCOPES.contains(bean.getScope()) || isScoped(type);
       addBean(type);
     }
+  }
+
+  private boolean isScoped(Class<?> type) {
+    return container.getBeans(type, Any.Literal.INSTANCE).stream()
+        .anyMatch(bean ->
+            !supervised.contains(bean.getBeanClass()) && !SHARED_SCOPES.contains(bean.getScope()));
   }
 
   private void addBean(Class<?> type) {
@@ -284,6 +288,8 @@ public final class CallerScopes {
               .anyMatch(method ->
                   method.getName().equals(member) && Modifier.isStatic(method.getModifiers()))) {
         add(called);
+        // The code may have a proxy from anywhere, such as a static field.
+        found |= application.contains(called) && isScoped(called);
       }
     } catch (ClassNotFoundException | NoClassDefFoundError optional) {
       ExtensionLog.LOG.tracef(optional, "%s is absent, and so cannot be called", owner);

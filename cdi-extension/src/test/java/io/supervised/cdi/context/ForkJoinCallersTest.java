@@ -54,13 +54,18 @@ class ForkJoinCallersTest {
   private static Entities<Account> accounts;
   private static CallerIdentity caller;
   private static Bank bank;
-  private static volatile Runnable step = () -> {};
 
   @AutoClose
   private final SingleWorker worker = new SingleWorker();
 
+  /** Uses nothing of the test class, which would lead to the request, and so off the thread of its caller. */
   @SupervisedEntity
   static class Account {
+    static volatile Runnable step = () -> {};
+
+    @Inject
+    CallerIdentity user;
+
     @Keep
     int cents;
 
@@ -77,7 +82,7 @@ class ForkJoinCallersTest {
     }
 
     String context() {
-      return caller.name().orElse("anonymous") + " of " + Tenants.CURRENT.get();
+      return user.name().orElse("anonymous") + " of " + Tenants.CURRENT.get();
     }
 
     @ReadOnly
@@ -255,7 +260,7 @@ class ForkJoinCallersTest {
             return catchThrowable(accounts.get("other")::approve);
           })
           .fork();
-      step = other::join;
+      Account.step = other::join;
       caller.runAs("billing", MANAGER, () -> inRequest(account::takeStep));
       return other.join();
     });
@@ -271,7 +276,7 @@ class ForkJoinCallersTest {
     List<String> contexts = new CopyOnWriteArrayList<>();
     worker.call(() -> {
       ForkJoinTask<String> task = ForkJoinTask.adapt(other::context).fork();
-      step = () -> contexts.addAll(List.of(task.join(), other.context()));
+      Account.step = () -> contexts.addAll(List.of(task.join(), other.context()));
       Tenants.CURRENT.set("acme");
       inRequest(() -> {
         application.get(Login.class).logIn("ada");
@@ -300,7 +305,7 @@ class ForkJoinCallersTest {
         application.get(TransactionSynchronizationRegistry.class);
     Account account = accounts.get("transactional");
     account.add(1);
-    step = () -> askService(worker.newFuture());
+    Account.step = () -> askService(worker.newFuture());
     CompletableFuture<Integer> status = new CompletableFuture<>();
     worker.call(() -> {
       var _ = status.completeAsync(registry::getTransactionStatus, worker.pool());
