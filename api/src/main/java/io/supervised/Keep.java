@@ -30,7 +30,7 @@ import java.lang.annotation.Target;
  * limited to {@code supervised.state.max-size} (default: 1 MiB).
  *
  * <p>The deployment fails if a method changes a field of such a bean that is not kept. Declare a
- * cache as {@code transient}. Injected fields, and those that a life-cycle callback sets, need no
+ * cache as {@code transient}. Injected fields, and those that a life-cycle callback rebuilds, need no
  * modifier.
  *
  * <p>Fields are matched by name or {@link FormerNames}, at any depth. A new field keeps its initial

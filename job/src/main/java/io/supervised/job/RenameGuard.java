@@ -1,5 +1,6 @@
 package io.supervised.job;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.Removed;
 import io.supervised.SerializationException;
 import io.supervised.Supervisor;
@@ -36,6 +37,7 @@ final class RenameGuard {
   }
 
   /** Blocks until it has passed once. It reads on a thread of its own, which is outside the caller's unit of work and transaction. */
+  @AcceptUnsafe({"SUPV08603", "SUPV08734"}) // that thread changes nothing
   void check() {
     if (passed) {
       return;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.ChildContext;
 import io.supervised.Creates;
 import io.supervised.Entities;
@@ -169,6 +170,7 @@ class UnitsOfWorkTest {
     }
 
     @UnitOfWork
+    @AcceptUnsafe("SUPV08251") // shows that a query sees only committed states
     void run(Runnable work) {
       work.run();
     }

@@ -6,6 +6,7 @@ import io.supervised.AcceptUnsafe;
 import io.supervised.cdi.hazard.CodeInspection;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,8 @@ class LoopsAtDeploymentTest {
           step(steps, item);
         }
         Set.of("only").forEach(item -> step(steps, item));
+        EnumSet.copyOf(Set.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY))
+            .forEach(day -> step(steps, day.name()));
       }
     }
 

@@ -2,17 +2,25 @@ package io.supervised.cdi.hazard;
 
 import io.supervised.ChildContext;
 import io.supervised.cdi.hazard.CallGraph.Site;
+import io.supervised.cdi.hazard.ValueFlow.Value;
+import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.base.stub.MemberUse.Step;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Date;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.Iterator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,22 +38,35 @@ final class FieldChanges {
 
   private static final Pattern MUTATOR = Pattern.compile(
       "(add|put|remove|retain|clear|set|replace|merge|compute|offer|push|poll|pop|sort|append|insert|delete|flip"
-          + "|increment|decrement|getAnd|compareAnd|updateAnd|accumulate|reset)([A-Z].*)?");
+          + "|increment|decrement|getAnd|compareAnd|updateAnd|accumulate|reset|accept|fill|shuffle|reverse|rotate|swap)([A-Z].*)?");
 
   /** These return a part or a view of their receiver, and no copy. */
   private static final Pattern ACCESSOR = Pattern.compile(
-      "get(OrDefault|First|Last|Value)?|peek.*|computeIfAbsent|iterator|next|values|keySet|entrySet");
+      "get(OrDefault|First|Last|Value)?|peek.*|computeIfAbsent|iterator|next|values|keySet|entrySet"
+          + "|stream|filter|sorted|limit|skip|findFirst|findAny|min|max|orElseThrow");
+
+  /** These pass the elements of their receiver to a function. */
+  private static final Pattern VISITOR =
+      Pattern.compile("forEach.*|ifPresent.*|map.*|filter|peek|(any|all|none)Match");
 
   private static final List<Class<?>> CONTAINERS = List.of(
       Collection.class,
       Map.class,
       Map.Entry.class,
       Iterator.class,
+      Stream.class,
+      Optional.class,
+      Collections.class,
+      Arrays.class,
+      IntSummaryStatistics.class,
+      LongSummaryStatistics.class,
+      DoubleSummaryStatistics.class,
       BitSet.class,
+      Date.class,
       StringBuilder.class,
       StringBuffer.class);
 
-  private static final Root INSTANCE = new Root(null);
+  private static final Root INSTANCE = new Root(null, true);
 
   private final CallGraph graph;
   private final ValueFlow flow;
@@ -56,13 +77,18 @@ final class FieldChanges {
   /**
    * A change of a field.
    *
-   * @param in the method that contains the statement
+   * @param site the statement
    * @param assigns false if only the content of the field changes
+   * @param owned whether the changed object was created for the field, and so is not shared with other beans
    */
-  record Change(Field field, Executable in, boolean assigns) {}
+  record Change(Field field, Site site, boolean assigns, boolean owned) {}
 
   /** What a value is a part of: a field of the instance, or with null the instance itself. */
-  private record Root(@Nullable Field field) {}
+  private record Root(@Nullable Field field, boolean owned) {
+    Root part(boolean ownedPart) {
+      return new Root(field, owned && ownedPart);
+    }
+  }
 
   /** A method, with the roots of those of its parameters that have one. The receiver is the first parameter. */
   private record Frame(Executable method, Map<Integer, Root> roots) {}
@@ -84,15 +110,14 @@ final class FieldChanges {
   }
 
   private Optional<Change> changeAt(Frame frame, Site site) {
-    if (site.step().kind() == Kind.WRITE) {
-      return rootOf(frame, site, 0)
-          .flatMap(receiver -> fieldIn(receiver, site)
-              .map(Root::field)
-              .map(field -> new Change(field, site.in(), receiver.equals(INSTANCE))));
+    boolean writes = site.step().kind() == Kind.WRITE;
+    if (!writes && !callsContainer(site, MUTATOR)) {
+      return Optional.empty();
     }
-    return callsContainer(site, MUTATOR)
-        ? rootOf(frame, site, 0).map(Root::field).map(field -> new Change(field, site.in(), false))
-        : Optional.empty();
+    return rootOf(frame, site, 0)
+        .flatMap(receiver -> (writes ? fieldIn(receiver, site) : Optional.of(receiver))
+            .map(Root::field)
+            .map(field -> new Change(field, site, receiver.equals(INSTANCE), receiver.owned())));
   }
 
   private Stream<Frame> calledBy(Frame caller) {
@@ -115,6 +140,16 @@ final class FieldChanges {
     for (int index = 0; index < site.operands(); index++) {
       int at = index;
       rootOf(caller, site, at).ifPresent(root -> roots.put(at, root));
+    }
+    if (site.step().kind() == Kind.LAMBDA) {
+      flow.takersOf(site)
+          .filter(taker -> callsContainer(taker, VISITOR))
+          .forEach(taker -> elementOf(caller, taker).ifPresent(element -> {
+            roots.put(site.operands(), element);
+            if (Map.class.isAssignableFrom(taker.owner())) {
+              roots.put(site.operands() + 1, element);
+            }
+          }));
     }
     if (roots.isEmpty()) {
       return Optional.empty();
@@ -168,7 +203,7 @@ final class FieldChanges {
       return Optional.empty();
     }
     try {
-      return flow.producer(new ValueFlow.Value(frame.method(), step))
+      return flow.producer(new Value(frame.method(), step))
           .findFirst()
           .flatMap(site -> resultOf(frame, site));
     } finally {
@@ -184,13 +219,20 @@ final class FieldChanges {
     } else if (site.step().kind() == Kind.LAMBDA) {
       return Optional.empty();
     } else if (callsContainer(site, ACCESSOR)) {
-      return rootOf(frame, site, 0).filter(root -> !root.equals(INSTANCE));
+      return elementOf(frame, site);
     }
     return callee(frame, site)
         .flatMap(callee -> common(graph
             .sitesIn(callee.method())
             .filter(end -> end.step().kind() == Kind.RETURN)
             .map(end -> rootOf(callee, end, 0))));
+  }
+
+  /** A collection can hold the objects of others, whereas an array of arrays is created as a whole. */
+  private Optional<Root> elementOf(Frame frame, Site site) {
+    return rootOf(frame, site, 0)
+        .filter(root -> !root.equals(INSTANCE))
+        .map(root -> root.part(site.step().owner().isEmpty()));
   }
 
   private boolean isOuterInstance(Site read) {
@@ -200,20 +242,52 @@ final class FieldChanges {
   }
 
   /** The root of the field that a site uses. A transient field is no part of its object. */
-  private static Optional<Root> fieldIn(Root receiver, Site site) {
+  private Optional<Root> fieldIn(Root receiver, Site site) {
     return CallGraph.fieldOf(site.in(), site.step())
         .filter(field -> receiver.equals(INSTANCE) || !Modifier.isTransient(field.getModifiers()))
-        .map(field -> receiver.equals(INSTANCE) ? new Root(field) : receiver);
+        .map(field -> receiver.equals(INSTANCE)
+            ? new Root(field, isCreated(field))
+            : receiver.part(isCreated(field)));
+  }
+
+  /** Whether the class of a field assigns it only objects that it creates. Any other one may be injected or shared. */
+  private boolean isCreated(Field field) {
+    List<Value> assigned = graph
+        .methodsOf(field.getDeclaringClass())
+        .flatMap(graph::sitesIn)
+        .filter(site -> site.step().kind() == Kind.WRITE && site.name().equals(field.getName()))
+        .flatMap(site -> ValueFlow.operand(site, 1))
+        .toList();
+    return !assigned.isEmpty()
+        && assigned.stream()
+            .allMatch(value ->
+                value.is(Kind.NEW) || (value.is(Kind.DIRECT_CALL) && isContainer(value.owner())));
+  }
+
+  /** Whether a statement assigns a constant or an empty container, as the initializer of a field could. */
+  boolean assignsInitialValue(Site write) {
+    return ValueFlow.operand(write, 1)
+        .allMatch(value -> value.is(Kind.ZERO)
+            || value.is(Kind.OTHER)
+            || (value.is(Kind.NEW)
+                && (value.step().owner().isEmpty()
+                    || (isContainer(value.owner())
+                        && flow.takersOf(
+                                new Site(write.in(), new MemberUse(value.step(), List.of(), false)))
+                            .filter(taker -> taker.name().equals("<init>"))
+                            .allMatch(creation -> creation.operands() == 1)))));
   }
 
   /** The accesses to arrays have no owner. */
   private static boolean callsContainer(Site site, Pattern names) {
-    Class<?> owner = site.owner();
     return site.usesMethod()
         && names.matcher(site.name()).matches()
-        && (site.step().owner().isEmpty()
-            || owner.getPackageName().equals("java.util.concurrent.atomic")
-            || (owner.getName().startsWith("java.")
-                && CONTAINERS.stream().anyMatch(each -> each.isAssignableFrom(owner))));
+        && (site.step().owner().isEmpty() || isContainer(site.owner()));
+  }
+
+  private static boolean isContainer(Class<?> type) {
+    return type.getPackageName().equals("java.util.concurrent.atomic")
+        || (type.getName().matches("(java|kotlin)\\..*")
+            && CONTAINERS.stream().anyMatch(each -> each.isAssignableFrom(type)));
   }
 }

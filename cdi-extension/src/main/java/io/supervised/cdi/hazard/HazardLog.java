@@ -94,7 +94,7 @@ interface HazardLog extends BasicLogger {
       id = 8640,
       value =
           "%s changes the field %s, which is not kept, so a passivation, move or restart would reset it. %s."
-              + " If it is derived or a cache, declare it as 'transient %s'")
+              + " If it is derived, a cache or a service, declare it as 'transient %s', or with @Transient in Kotlin")
   String notKept(String method, String field, String remedy, String declaration);
 
   @Message(

@@ -6,14 +6,17 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Scheduled;
 import io.supervised.Stateful;
+import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.hazard.FieldChanges.Change;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.spi.Library;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Inject;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
 /** Finds the changes of a bean with state that no snapshot would have. Not thread-safe. */
 final class LostChanges {
 
-  /** A field with one of these, or that such a method changes, belongs to the instance: it is injected or derived. */
+  /** The container sets a field with one of these, and no caller runs such a method. */
   private static final Set<String> OF_INSTANCE = Set.of(
       "AfterRestore",
       "AroundInvoke",
@@ -47,6 +50,10 @@ final class LostChanges {
       "PreDestroy",
       "Resource",
       "Run");
+
+  /** The type of the field that Lombok generates for a lazy getter, which cannot be transient. */
+  private static final String LAZY_GETTER =
+      "java.util.concurrent.atomic.AtomicReference<java.lang.Object>";
 
   /** No state can have these, so nobody has forgotten to keep them. */
   private static final List<Class<?>> RESOURCES =
@@ -86,25 +93,35 @@ final class LostChanges {
   }
 
   private Stream<String> forgotten() {
+    List<Method> callbacks = methods.stream().filter(this::isCallback).toList();
     Set<Field> settled = new HashSet<>(kept);
-    methods.stream()
-        .filter(this::setsUp)
-        .flatMap(method -> changes.of(method).stream())
-        .forEach(change -> settled.add(change.field()));
+    callbacks.forEach(callback -> changes.of(callback).stream()
+        .filter(change -> rebuilds(callback, change))
+        .forEach(change -> settled.add(change.field())));
     readBy(method -> method.isAnnotationPresent(BeforeLastSnapshot.class)).forEach(settled::add);
+    Set<Executable> ofCallbacks =
+        graph.reachableFrom(callbacks).stream().map(Site::in).collect(Collectors.toSet());
     List<String> found = new ArrayList<>();
     for (Method method : methods) {
-      for (Change change : changes.of(method)) {
-        Field field = change.field();
-        if (!settled.contains(field)
-            && isData(field)
-            && (change.assigns() || isCreatedHere(field))) {
-          settled.add(field);
-          graph.unlessAccepted(describe(field, method), method).forEach(found::add);
+      if (!callbacks.contains(method)
+          && (CallGraph.isOverridable(method) || !ofCallbacks.contains(method))) {
+        for (Change change : changes.of(method)) {
+          if (change.owned() && isData(change.field()) && settled.add(change.field())) {
+            graph.unlessAccepted(describe(change.field(), method), method).forEach(found::add);
+          }
         }
       }
     }
     return found.stream();
+  }
+
+  /** Whether each instance gets a value of its own for a field. A callback that merely initializes or clears it derives nothing. */
+  private boolean rebuilds(Method callback, Change change) {
+    return !callback.isAnnotationPresent(PreDestroy.class)
+        && !((callback.isAnnotationPresent(PostConstruct.class)
+                || callback.isAnnotationPresent(Inject.class))
+            && change.assigns()
+            && changes.assignsInitialValue(change.site()));
   }
 
   private String describe(Field field, Method method) {
@@ -128,9 +145,9 @@ final class LostChanges {
                 HazardLog.LOG.changedByReadOnly(
                     CallGraph.describe(method),
                     nameOf(change.field()),
-                    CallGraph.describe(change.in())),
+                    CallGraph.describe(change.site().in())),
                 method,
-                change.in())));
+                change.site().in())));
   }
 
   /** The other durabilities have chosen to lose recent changes. */
@@ -138,7 +155,7 @@ final class LostChanges {
     return bean.workLoop().stream()
         .filter(loop -> bean.state().filter(StateRules::replicatesEachCall).isPresent())
         .flatMap(loop -> graph.find(type, CallGraph.signature(loop)).stream())
-        .filter(loop -> graph.reachableFrom(List.of(loop)).stream()
+        .filter(loop -> graph.reachableFrom(graph.methodsOf(type).toList()).stream()
             .noneMatch(site -> site.name().equals("checkpoint")
                 && ChildContext.class.isAssignableFrom(site.owner())))
         .flatMap(loop -> changeOfState(loop)
@@ -150,12 +167,27 @@ final class LostChanges {
 
   private Stream<Change> changeOfState(Executable method) {
     return changes.of(method).stream()
-        .filter(change -> kept.contains(change.field()))
+        .filter(change -> kept.contains(change.field()) && !createsLazily(change.site()))
         .limit(1);
   }
 
+  /** A getter that replaces null with an empty container loses nothing. It reads the field before and after. */
+  private boolean createsLazily(Site write) {
+    return write.step().kind() == Kind.WRITE
+        && ValueFlow.operand(write, 1)
+            .allMatch(value -> value.is(Kind.NEW) && value.owner() != Object.class)
+        && changes.assignsInitialValue(write)
+        && graph
+                .sitesIn(write.in())
+                .filter(site -> site.step().kind() == Kind.READ && site.name().equals(write.name()))
+                .map(read -> read.step().index() < write.step().index())
+                .distinct()
+                .count()
+            == 2;
+  }
+
   /** A replay rebuilds the fields of a workflow. */
-  private boolean setsUp(Method method) {
+  private boolean isCallback(Method method) {
     return belongsToInstance(method)
         || CallGraph.signature(method).equals(CodeInspection.WORKFLOW_METHOD)
         || (isStateful() && Set.of("snapshot", "restore").contains(method.getName()));
@@ -171,20 +203,9 @@ final class LostChanges {
         && !field.isSynthetic()
         && !field.getName().contains("$")
         && !belongsToInstance(field)
+        && !field.getGenericType().getTypeName().equals(LAZY_GETTER)
         && !field.getDeclaringClass().getPackage().isAnnotationPresent(Library.class)
         && RESOURCES.stream().noneMatch(each -> each.isAssignableFrom(field.getType()));
-  }
-
-  /** Any other object can be injected, or shared with other instances. */
-  private boolean isCreatedHere(Field field) {
-    return graph
-        .methodsOf(type)
-        .filter(Constructor.class::isInstance)
-        .flatMap(graph::sitesIn)
-        .filter(site -> site.step().kind() == Kind.WRITE && site.name().equals(field.getName()))
-        .flatMap(site -> ValueFlow.operand(site, 1))
-        .anyMatch(value -> value.is(Kind.NEW)
-            || (value.is(Kind.DIRECT_CALL) && value.step().owner().startsWith("java/util/")));
   }
 
   private Stream<Field> readBy(Predicate<Method> readers) {

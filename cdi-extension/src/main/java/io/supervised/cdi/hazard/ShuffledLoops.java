@@ -8,6 +8,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -94,6 +95,7 @@ record ShuffledLoops(CallGraph graph, Class<?> workflow, ValueFlow flow, StepSea
           .anyMatch(collector -> collector.step().member().matches("toUnmodifiable(Set|Map).*"));
     }
     return call.step().owner().startsWith("java/util/")
+        && call.owner() != EnumSet.class
         && call.name().matches(VIEW)
         && areShuffled(ValueFlow.operand(call, 0), ofEnums, seen);
   }

@@ -48,7 +48,7 @@ public final class PersistenceUnits {
       for (URL file : Collections.list(loader.getResources("META-INF/persistence.xml"))) {
         units.addAll(jtaDataSourcesIn(file));
       }
-      return units;
+      return List.copyOf(units);
     } catch (IOException | SAXException | ParserConfigurationException unreadable) {
       TransactionLog.LOG.debug("The JPA provider reports an invalid persistence.xml", unreadable);
       return List.of();

@@ -17,14 +17,18 @@ import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
 import io.supervised.engine.testing.TestPorts;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +38,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The wrong beans share one deployment, and so do the right ones that resemble them. */
-@SuppressWarnings({"NullAway", "UnusedVariable", "UnusedMethod"})
+@SuppressWarnings({
+  "NullAway",
+  "UnusedVariable",
+  "UnusedMethod",
+  "AssignmentExpression",
+  "UnnecessaryLambda"
+})
 @Tag("proves:lost-changes")
 class LostChangesTest {
 
@@ -73,14 +83,31 @@ class LostChangesTest {
     private final AtomicLong visits = new AtomicLong();
     private final int[] slots = new int[3];
     private final Tally tally = new Tally();
+    private final List<String> gifts = new ArrayList<>();
+    private String status;
+    private List<String> coupons;
+
+    @PostConstruct
+    void begin() {
+      status = "new";
+      coupons = new ArrayList<>();
+    }
+
+    @PreDestroy
+    void end() {
+      lines.clear();
+    }
 
     void pay(List<String> items) {
+      status = "paid";
+      coupons.add("next");
+      Collections.addAll(gifts, "pen");
       paid = true;
       setEditor("ada");
       items.forEach(item -> inLambda++);
       items.forEach(lines::add);
       getTags().add("paid");
-      notes.get("ada").add("paid");
+      notes.computeIfAbsent("ada", first -> new ArrayList<>()).add("paid");
       visits.incrementAndGet();
       slots[0] = 1;
       tally.add();
@@ -155,6 +182,23 @@ class LostChangesTest {
     }
 
     @ReadOnly
+    void byStream() {
+      tallies.stream().findFirst().orElseThrow().count++;
+    }
+
+    @ReadOnly
+    void byFunction() {
+      tallies.forEach(Tally::add);
+    }
+
+    @ReadOnly
+    List<Tally> drain() {
+      List<Tally> all = tallies;
+      tallies = new ArrayList<>();
+      return all;
+    }
+
+    @ReadOnly
     void byHelper() {
       order(tallies);
     }
@@ -169,7 +213,7 @@ class LostChangesTest {
     }
 
     private static void order(List<Tally> all) {
-      all.sort(Comparator.comparing(each -> each.count));
+      all.sort(Comparator.comparingInt(each -> each.count));
     }
   }
 
@@ -207,9 +251,21 @@ class LostChangesTest {
             "visits",
             "slots",
             "tally",
+            "gifts",
+            "status",
+            "coupons",
             "discount");
     assertThat(matches(refusal, "SUPV08641: The @ReadOnly method \\S+\\.(\\w+)\\("))
-        .containsOnly("direct", "bySetter", "byElement", "byHelper", "inherited", "take");
+        .containsOnly(
+            "direct",
+            "bySetter",
+            "byElement",
+            "byStream",
+            "byFunction",
+            "drain",
+            "byHelper",
+            "inherited",
+            "take");
     assertThat(matches(refusal, "SUPV08642: The @Run method \\S+\\.(\\w+)\\("))
         .containsOnly("copy");
     assertThat(refusal).contains("'@Keep boolean paid'", "'transient boolean paid'");
@@ -225,6 +281,12 @@ class LostChangesTest {
 
   @Dependent
   static class Journal extends Tally {}
+
+  record Client(Journal journal) {
+    void send() {
+      journal.add();
+    }
+  }
 
   @SupervisedEntity
   static class Meter {
@@ -245,7 +307,13 @@ class LostChangesTest {
     @Keep
     int reads;
 
+    @Keep
+    List<String> remarks;
+
     private final Journal journal;
+    private final Client client;
+    private Map<String, Integer> rates;
+    private boolean closed;
     private final List<String> shared = SHARED;
     private final List<Integer> buffer = new ArrayList<>();
     private final Map<Integer, Integer> positions = new HashMap<>();
@@ -255,11 +323,35 @@ class LostChangesTest {
 
     @Inject
     Meter(Journal journal) {
-      this.journal = journal;
+      this.journal = Objects.requireNonNull(journal);
+      this.client = new Client(journal);
     }
 
     Meter() {
-      this(new Journal());
+      journal = null;
+      client = null;
+    }
+
+    @PostConstruct
+    void load() {
+      rates = new HashMap<>(Map.of("day", 1));
+    }
+
+    @PreDestroy
+    void end() {
+      close();
+    }
+
+    private void close() {
+      closed = true;
+    }
+
+    @ReadOnly
+    List<String> lazyList() {
+      if (remarks == null) {
+        remarks = new ArrayList<>();
+      }
+      return remarks;
     }
 
     @AfterRestore(onRollback = true)
@@ -279,6 +371,8 @@ class LostChangesTest {
       sum += value;
       positions.put(value, readings.size());
       journal.add();
+      client.send();
+      rates.put("night", 2);
       shared.add("recorded");
       flush = self.schedule(Duration.ofHours(1), () -> {});
     }
@@ -306,6 +400,7 @@ class LostChangesTest {
         part.count(true);
         part.reset();
       }
+      parts.forEach(Meter::reset);
     }
 
     @ReadOnly
@@ -351,12 +446,13 @@ class LostChangesTest {
     int page;
 
     private int polls;
+    private final Runnable save = () -> self.checkpoint();
 
     @Run
     void copy() {
       polls++;
       page++;
-      self.checkpoint();
+      save.run();
     }
   }
 
