@@ -120,7 +120,8 @@ final class ContainerInstances<T> implements InstanceFactory {
                 type, () -> transactions.rolledBackAfter(type, Executors.callable(task))));
       }
 
-      /** CDI cannot give a thread a second request, and a remote call would not see that of its caller. */
+      // CDI cannot give a thread a second request, and a remote call would not see that of its
+      // caller.
       @Override
       public boolean mayRunOnThisThread() {
         return !needsOwnRequest || !requests.isActive();

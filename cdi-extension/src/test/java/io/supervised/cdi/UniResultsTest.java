@@ -40,15 +40,19 @@ class UniResultsTest {
     private int sold;
 
     /** Does nothing until it is subscribed, and then continues on another thread. */
-    Uni<Ticket> sell(@IdempotencyKey String key) {
+    Uni<Ticket> sell() {
       return Uni.createFrom()
           .completionStage(
               () -> CompletableFuture.supplyAsync(() -> ++sold, task -> new Thread(task).start()))
           .map(number -> new Ticket(number, self.node().name()));
     }
 
+    Uni<Ticket> sellOnce(@IdempotencyKey String key) {
+      return sell();
+    }
+
     Uni<Ticket> sellAndFail() {
-      return sell(null).onItem().failWith(() -> new IllegalStateException("sold out"));
+      return sell().onItem().failWith(() -> new IllegalStateException("sold out"));
     }
 
     void sellLater() {
@@ -57,7 +61,7 @@ class UniResultsTest {
 
     @Receive
     Uni<Void> on(String message) {
-      return sell(null).replaceWithVoid();
+      return sell().replaceWithVoid();
     }
 
     int sold() {
@@ -86,7 +90,7 @@ class UniResultsTest {
 
   @Test
   void each_subscription_makes_one_call() {
-    Uni<Ticket> sale = tickets.get("lazy").sell(null);
+    Uni<Ticket> sale = tickets.get("lazy").sell();
     assertThat(tickets.get("lazy").sold()).isZero();
     assertThat(resultOf(sale).number()).isEqualTo(1);
     assertThat(resultOf(sale).number()).isEqualTo(2);
@@ -102,7 +106,7 @@ class UniResultsTest {
 
   @Test
   void a_key_replays_the_item_after_a_restart() {
-    Uni<Ticket> sale = tickets.get("keyed").sell("once");
+    Uni<Ticket> sale = tickets.get("keyed").sellOnce("once");
     Ticket first = resultOf(sale);
     application.supervisor().restartChild(tickets.child("keyed").name());
     assertThat(resultOf(sale)).isEqualTo(first);
@@ -112,12 +116,11 @@ class UniResultsTest {
   @Test
   void the_child_subscribes_for_every_form_of_call() {
     Child<Tickets> child = tickets.child("forms");
-    assertThat(resultOf(child.call(it -> it.sell(null))).number()).isEqualTo(1);
-    Uni<Ticket> sent =
-        child.callAsync(it -> it.sell(null)).toCompletableFuture().join();
+    assertThat(resultOf(child.call(it -> it.sell())).number()).isEqualTo(1);
+    Uni<Ticket> sent = child.callAsync(it -> it.sell()).toCompletableFuture().join();
     assertThat(resultOf(sent)).isEqualTo(resultOf(sent));
-    child.run(it -> it.sell(null));
-    child.cast(it -> it.sell(null));
+    child.run(it -> it.sell());
+    child.cast(it -> it.sell());
     child.send("now");
     child.run(Tickets::sellLater);
     Awaitility.await().atMost(SOON).until(() -> child.call(Tickets::sold), sold -> sold == 6);
@@ -129,7 +132,7 @@ class UniResultsTest {
     try (Application second = node("second")) {
       Entities<Tickets> remote = second.supervisor().entities(Tickets.class);
       assertThat(IntStream.range(0, 40)
-              .mapToObj(id -> resultOf(remote.get(id).sell("a")).node()))
+              .mapToObj(id -> resultOf(remote.get(id).sellOnce("a")).node()))
           .contains("first");
     }
   }

@@ -481,7 +481,7 @@ class JobsTest {
   }
 
   @Test
-  void a_strict_node_postpones_a_job_whose_input_would_lose_a_field() {
+  void a_node_postpones_a_job_whose_input_would_lose_a_field() {
     Task task = scripts.returning("ran");
     submitEncoded("same", encodedAsTask(new Same(task.script(), "")));
     submitEncoded("wider", encodedAsTask(new Wide(task.script(), "", 5)));

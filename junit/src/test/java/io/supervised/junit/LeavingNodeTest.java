@@ -131,7 +131,7 @@ class LeavingNodeTest {
   }
 
   private static void awaitInheritedRuns(TestNode left, TestNode successor) {
-    await().atMost(SOON).until(() -> RUNS.size() > INHERITED.size());
+    await().atMost(SOON).untilAsserted(() -> assertThat(RUNS).hasSizeGreaterThan(INHERITED.size()));
     assertThat(RUNS.get(0)).isEqualTo("task on " + left.name());
     assertThat(RUNS.stream().skip(1)).containsExactlyInAnyOrderElementsOf(on(successor));
   }

@@ -167,8 +167,8 @@ class KeysOfUnitsTest {
         .containsOnly(new Ticket(1));
     units.run(() -> assertThat(shop.buyNextSeat(key, wish)).isEqualTo(new Ticket(1)));
     assertConflict("SUPV07049", () -> shop.buyNextSeat(key, new Wish(key, 11)));
-    assertThat(shop.buyNextSeat(null, wish)).isEqualTo(new Ticket(2));
-    assertThat(shop.buyNextSeat(key + "next", wish)).isEqualTo(new Ticket(3));
+    assertThatThrownBy(() -> shop.buyNextSeat(null, wish)).hasMessageStartingWith("SUPV07082");
+    assertThat(shop.buyNextSeat(key + "next", wish)).isEqualTo(new Ticket(2));
   }
 
   @Test
