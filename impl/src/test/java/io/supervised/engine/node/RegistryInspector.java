@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.node.application.ReleaseHistory;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -22,7 +23,7 @@ public final class RegistryInspector {
         .listings()
         .forEach((key, entry) -> names.add(RegistryKey.name(key)));
     node.parts.hosting.registry.listings().states().keySet().stream()
-        .filter(key -> !TombstoneHorizon.isKey(key))
+        .filter(key -> !TombstoneHorizon.isKey(key) && !key.equals(ReleaseHistory.KEY))
         .forEach(key -> names.add(RegistryKey.name(RegistryKey.childOf(key))));
     return names;
   }

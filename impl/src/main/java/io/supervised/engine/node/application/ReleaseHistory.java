@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record ReleaseHistory(List<String> releases, List<Set<String>> beans) {
 
-  private static final String KEY = RegistryKey.stateOf("\u0005releases");
+  public static final String KEY = RegistryKey.stateOf("\u0005releases");
   private static final int MAX_RELEASES = 32;
 
   /** Blocks, and throws if the registry is unavailable. */

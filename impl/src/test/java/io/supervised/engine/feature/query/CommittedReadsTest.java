@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.supervised.Entities;
 import io.supervised.FormerNames;
 import io.supervised.Keep;
+import io.supervised.Removed;
 import io.supervised.Secret;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
@@ -82,6 +83,7 @@ class CommittedReadsTest {
   }
 
   @SupervisedEntity(name = "item")
+  @Removed({"lines", "token"})
   static class NextItem {
     @Keep
     @FormerNames("total")

@@ -89,6 +89,9 @@ class StoreOutageTest {
     ClusterSupervisor a = start("a", true);
     ChildSpec<StoredCounter> spec =
         ChildSpec.of(StoredCounter.class).named("order").build();
+    assertThat(a.terminateChild("order"))
+        .as("an answer of its segment, which has loaded then")
+        .isFalse();
     downAtNextWrite.add("a");
     assertThatThrownBy(() -> a.startChild(spec)).isInstanceOf(StoreOutcomeUnknownException.class);
     assertThatThrownBy(() -> a.startChild(spec)).isInstanceOf(StoreUnavailableException.class);
