@@ -22,7 +22,10 @@ interface ConfigLog extends BasicLogger {
   String invalid(String key, String value, String expected);
 
   @LogMessage(level = Logger.Level.WARN)
-  @Message(id = 301, value = "The key '%s' is unknown and has no effect; did you mean '%s'?")
+  @Message(
+      id = 301,
+      value =
+          "The key '%s' is unknown and has no effect. Remove it, or correct it; the most similar key is '%s'")
   void unknown(String key, String nearest);
 
   @LogMessage(level = Logger.Level.INFO)

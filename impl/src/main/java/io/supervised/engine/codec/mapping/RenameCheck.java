@@ -12,6 +12,7 @@ import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class RenameCheck {
   private final ClassResolver classes;
   private final Map<String, Lost> lostByName = new HashMap<>();
   private final Map<String, Added> addedByName = new HashMap<>();
-  private final List<String> findings = new ArrayList<>();
+  private final Map<String, String> findings = new LinkedHashMap<>();
 
   RenameCheck(ClassResolver classes) {
     this.classes = classes;
@@ -54,20 +55,20 @@ final class RenameCheck {
   void compare(List<Lost> lost, List<Added> added) {
     for (Lost old : lost) {
       lostByName.putIfAbsent(old.name(), old);
-      if (findings.isEmpty()) {
+      if (!findings.containsKey(old.name())) {
         added.stream()
             .filter(field -> mayTake(field.type(), old))
             .findFirst()
-            .ifPresent(field -> findings.add(describe(old, field)));
+            .ifPresent(field -> findings.put(old.name(), describe(old, field)));
       }
     }
     added.forEach(field -> addedByName.putIfAbsent(field.name(), field));
   }
 
-  /** The first finding, with its remedy. A field may also have moved to another object under its name. */
+  /** One finding for each field, with its remedy. A field may also have moved to another object under its name. */
   Optional<String> finding() {
-    return findings.stream()
-        .findFirst()
+    return findings.values().stream()
+        .reduce((first, next) -> first + ". Also, " + next)
         .or(() -> addedByName.values().stream()
             .flatMap(field -> Optional.ofNullable(lostByName.get(field.name()))
                 .filter(old -> fits(old.value(), field.type()))

@@ -80,6 +80,29 @@ class RenamedFieldsTest {
     }
   }
 
+  static class TwoFields {
+    @Keep
+    long sum = 1;
+
+    @Keep
+    String note = "first";
+  }
+
+  static class BothRenamed {
+    @Keep
+    long total;
+
+    @Keep
+    String remark;
+  }
+
+  @Test
+  void one_refusal_names_all_renamed_fields() throws Exception {
+    Snapshot saved = save(new TwoFields());
+    assertThatThrownBy(() -> load(saved, new BothRenamed()))
+        .hasMessageContainingAll("@FormerNames(\"sum\")", "@FormerNames(\"note\")");
+  }
+
   static class Cart {
     record Line(String article, int count) {}
 

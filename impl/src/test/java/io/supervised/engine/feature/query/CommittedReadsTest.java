@@ -83,7 +83,7 @@ class CommittedReadsTest {
   }
 
   @SupervisedEntity(name = "item")
-  @Removed({"lines", "token"})
+  @Removed({"lines", "token", "cards"})
   static class NextItem {
     @Keep
     @FormerNames("total")
