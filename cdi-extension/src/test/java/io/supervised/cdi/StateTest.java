@@ -100,7 +100,7 @@ class StateTest {
     @Keep
     private List<String> items = new ArrayList<>();
 
-    private String passing = "never";
+    private transient String passing = "never";
 
     @PostConstruct
     void begin() {

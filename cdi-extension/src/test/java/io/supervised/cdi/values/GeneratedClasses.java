@@ -103,6 +103,7 @@ final class GeneratedClasses {
     for (int release = 0; release < 2; release++) {
       sources
           .get(release)
+          .append(removals(fields, release))
           .append("record T%d(long id%s)%s { %s }%n"
               .formatted(
                   type,
@@ -125,6 +126,7 @@ final class GeneratedClasses {
     for (int release = 0; release < 2; release++) {
       sources
           .get(release)
+          .append(removals(fields, release))
           .append("class T%d%s%s { %s %s T%d(int unused) { %s %s } }%n"
               .formatted(
                   type,
@@ -140,6 +142,15 @@ final class GeneratedClasses {
                       .collect(joining())));
     }
     extensible.add(type);
+  }
+
+  private static String removals(List<List<String>> fields, int release) {
+    return release == 0
+        ? ""
+        : fields.get(0).stream()
+            .filter(field -> field.startsWith("String removed"))
+            .map(field -> '"' + field.substring("String ".length()) + '"')
+            .collect(joining(", ", "@io.supervised.Removed({", "}) "));
   }
 
   private static String equality(int type) {
