@@ -2,6 +2,7 @@ package io.supervised;
 
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Failures;
+import io.supervised.spi.LibraryNode;
 import io.supervised.spi.Outbox;
 import io.supervised.spi.ValueCodec;
 import java.lang.reflect.Method;
@@ -470,6 +471,9 @@ public interface Supervisor {
    * @return the activation; empty on other threads, including those that a child hands work to
    */
   Optional<ChildActivation> currentActivation();
+
+  /** {@return the local node, for a library} This method requires no running node. */
+  LibraryNode libraryNode();
 
   /**
    * Returns the codec for the values that a library stores for a bean. Using it requires a running node.

@@ -42,13 +42,6 @@ public interface ChildActivation {
    */
   void removeResource(Runnable release);
 
-  /**
-   * Returns when a backup was last restored into this cluster. Any state may have gone back at that time.
-   *
-   * @return the time, never before that of the backup; empty if no backup was restored
-   */
-  Optional<Instant> lastRestore();
-
   /** {@return the highest format level that all members support} It never falls while the cluster runs. */
   int formatLevel();
 

@@ -14,6 +14,7 @@ import java.lang.annotation.Target;
  *   <li>Their exceptions are not {@linkplain Failures#isOfApplication those of the application}.
  *   <li>Their supervised beans do not show that two nodes belong to one application.
  *   <li>The log omits long runs of their frames from a stack trace.
+ *   <li>Their records may {@linkplain io.supervised.Entities#read read} the {@link io.supervised.Secret} fields of their entities.
  * </ul>
  */
 @Documented

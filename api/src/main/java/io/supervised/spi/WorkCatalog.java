@@ -34,7 +34,7 @@ public interface WorkCatalog {
    * One piece of work.
    *
    * @param id as the application knows it
-   * @param child the name of its entity, which is {@link Operable}
+   * @param child the name of its entity, which is {@link Operable}, or one that {@link #item} knows
    * @param status one of those that its group counts
    * @param time when it has got that status, or begun
    * @param actions those that its entity offers with this status
@@ -104,6 +104,18 @@ public interface WorkCatalog {
    * @throws IllegalArgumentException if the group or the action is unknown
    */
   void perform(String group, String action);
+
+  /**
+   * Returns an item that the library serves without an entity. The node asks for it before it looks for a child of that
+   * name. This must not block.
+   *
+   * @param child as {@link Item#child} has it
+   * @return empty if the name is none of this catalog's. The methods of the item may block, and throw
+   *     {@link io.supervised.NoSuchChildException} if it does not exist.
+   */
+  default Optional<Operable> item(String child) {
+    return Optional.empty();
+  }
 
   /** {@return the latest readings of the library's queues} This must not block. */
   default List<QueueReading> readings() {

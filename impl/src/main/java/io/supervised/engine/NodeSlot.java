@@ -40,6 +40,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
   final ContextPropagation propagation;
   final StartupCalls startupCalls = new StartupCalls();
   final Duration deadline;
+  final int maxStateSize;
   volatile OutboxContainer container = OutboxContainer.NONE;
 
   /** Set by {@link FaultInjection#repeatUnits}. */
@@ -57,6 +58,8 @@ final class NodeSlot implements ChildReference.RouterProvider {
   NodeSlot(List<SupervisedBean> beans, Configuration configuration) {
     ClusterOptions cluster = configuration.cluster();
     this.deadline = configuration.calls().deadline();
+    this.maxStateSize =
+        Math.min(configuration.supervision().maxState(), configuration.calls().maxBytes());
     this.queriesBlock = cluster.distributed()
         || cluster
             .store()

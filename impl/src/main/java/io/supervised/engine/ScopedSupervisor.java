@@ -36,6 +36,7 @@ import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Failures;
+import io.supervised.spi.LibraryNode;
 import io.supervised.spi.Outbox;
 import io.supervised.spi.ValueCodec;
 import java.lang.reflect.Method;
@@ -270,6 +271,11 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public Optional<ChildActivation> currentActivation() {
     return slot.current().flatMap(Node::currentActivation);
+  }
+
+  @Override
+  public LibraryNode libraryNode() {
+    return new SlotLibraryNode(slot);
   }
 
   @Override

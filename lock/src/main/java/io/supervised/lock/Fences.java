@@ -1,7 +1,6 @@
 package io.supervised.lock;
 
 import io.supervised.Supervisor;
-import io.supervised.spi.ChildActivation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -17,11 +16,7 @@ final class Fences {
 
   /** The next fence. It also exceeds those that were issued after a backup which has been restored. */
   static long after(long last, Supervisor supervisor) {
-    long atLastRestore = supervisor
-        .currentActivation()
-        .flatMap(ChildActivation::lastRestore)
-        .map(Fences::at)
-        .orElse(0L);
+    long atLastRestore = supervisor.libraryNode().lastRestore().map(Fences::at).orElse(0L);
     return Math.max(last, atLastRestore) + 1;
   }
 

@@ -12,6 +12,7 @@ import io.supervised.engine.child.activation.ActivationPart;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.OutsideEffects;
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.PendingMessage;
@@ -19,12 +20,9 @@ import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.HandlerCall;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 /** Gives libraries access to the activation whose code runs on the calling thread. */
 record CurrentActivation(
     LiveChild live,
-    RegistryLookup lookup,
+    NodeDeliveries deliveries,
+
     FormatGate formats,
     Configuration configuration,
     Supplier<State> state)
@@ -67,11 +66,6 @@ record CurrentActivation(
   }
 
   @Override
-  public Optional<Instant> lastRestore() {
-    return RestoreMarker.in(lookup.registry()).map(RestoreMarker::time);
-  }
-
-  @Override
   public int formatLevel() {
     return formats.level();
   }
@@ -88,7 +82,7 @@ record CurrentActivation(
 
   @Override
   public List<String> contextOfMessageTo(Child<?> receiver) {
-    return live.ledger().contextOfMessageTo(receiver, callContext());
+    return deliveries.contextOfMessageTo(receiver, callContext());
   }
 
   @Override

@@ -193,7 +193,21 @@ public final class Node {
         .currentChild
         .get()
         .map(child -> new CurrentActivation(
-            child, parts.hosting.lookup, parts.formats, parts.configuration, parts.loop::state));
+            child,
+            parts.children.host.deliveries(),
+            parts.formats,
+            parts.configuration,
+            parts.loop::state));
+  }
+
+  /** The threads on which the stages of the application complete. */
+  public Executor callbacks() {
+    return parts.children.threads.callbacks();
+  }
+
+  /** The highest format level that all members support. */
+  public int formatLevel() {
+    return parts.formats.level();
   }
 
   /** Whether this thread runs the code of the child with this full name. */

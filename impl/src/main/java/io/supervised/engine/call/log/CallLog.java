@@ -156,6 +156,9 @@ public interface CallLog extends BasicLogger {
       value = "The caller was interrupted before the call to child '%s' was sent; it did not run")
   NotExecutedException interrupted(String child);
 
+  @Message(id = 1784, value = "The caller was interrupted before %s was sent; it did not run")
+  NotExecutedException interruptedRequest(String what);
+
   @Message(
       id = 184,
       value = "The caller was interrupted while waiting for the reply of child '%s'; the call may"

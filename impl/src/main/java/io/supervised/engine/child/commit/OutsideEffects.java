@@ -2,6 +2,9 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.child.bean.ObservedInstance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,9 @@ public final class OutsideEffects {
 
   /** The last savepoint before an effect without a key, or 0. */
   private volatile int unkeyedAfter;
+
+  /** The last savepoint before each request of a library that may have had an effect, in ascending order. */
+  private @Nullable List<Integer> requests;
 
   OutsideEffects(@Nullable Runnable report) {
     this.report = report;
@@ -62,6 +68,37 @@ public final class OutsideEffects {
     }
     effects.report();
     return effects.begin();
+  }
+
+  /** Records a request of a library as a call without a key. The result takes that back, on any thread. */
+  public static Runnable beginRequest() {
+    Attempt attempt = beginCall(true);
+    OutsideEffects effects = attempt.effects();
+    if (effects == null) {
+      return () -> {};
+    }
+    int savepoint = effects.addRequest();
+    AtomicBoolean reversed = new AtomicBoolean();
+    return () -> {
+      if (reversed.compareAndSet(false, true)) {
+        attempt.hadNoEffect();
+        effects.removeRequest(savepoint);
+      }
+    };
+  }
+
+  private synchronized int addRequest() {
+    if (savepoints > 0) {
+      requests = requests == null ? new ArrayList<>() : requests;
+      requests.add(savepoints);
+    }
+    return savepoints;
+  }
+
+  private synchronized void removeRequest(Integer savepoint) {
+    if (requests != null) {
+      requests.remove(savepoint);
+    }
   }
 
   /** Records any other operation, which counts in the same way. */
@@ -171,7 +208,8 @@ public final class OutsideEffects {
     return ++savepoints;
   }
 
-  boolean existUnkeyedAfter(int savepoint) {
-    return unkeyedAfter >= savepoint;
+  synchronized boolean existUnkeyedAfter(int savepoint) {
+    return unkeyedAfter >= savepoint
+        || (requests != null && !requests.isEmpty() && requests.getLast() >= savepoint);
   }
 }

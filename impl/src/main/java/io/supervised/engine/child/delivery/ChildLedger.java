@@ -258,14 +258,6 @@ public final class ChildLedger {
     send(receiver, message, (route, type) -> Route.ToChild.of(route.child(), type, stored));
   }
 
-  /** The context for a later message, which does not revive a receiver that exists at present. May block and throw. */
-  public List<String> contextOfMessageTo(Child<?> receiver, List<String> captured) {
-    return receiver instanceof Route.Receiver target
-            && node.directory().isRevivable(target.fullName(), target.type())
-        ? Route.ToChild.relayed(captured)
-        : captured;
-  }
-
   private void send(
       @Nullable Child<?> receiver,
       @Nullable Object message,

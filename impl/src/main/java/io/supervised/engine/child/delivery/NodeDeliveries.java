@@ -2,6 +2,7 @@ package io.supervised.engine.child.delivery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.Child;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.problem.LossReport;
@@ -18,6 +19,7 @@ import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.RecentReceipts;
+import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.Rollout;
@@ -150,6 +152,14 @@ public final class NodeDeliveries {
 
   Directory directory() {
     return requireNonNull(directory);
+  }
+
+  /** The context for a later message, which does not revive a receiver that exists at present. May block and throw. */
+  public List<String> contextOfMessageTo(Child<?> receiver, List<String> captured) {
+    return receiver instanceof Route.Receiver target
+            && directory().isRevivable(target.fullName(), target.type())
+        ? Route.ToChild.relayed(captured)
+        : captured;
   }
 
   /** Called before any child starts. */

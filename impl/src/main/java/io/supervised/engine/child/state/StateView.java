@@ -1,6 +1,7 @@
 package io.supervised.engine.child.state;
 
 import io.supervised.Secret;
+import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.codec.Codec;
@@ -11,6 +12,7 @@ import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.reflect.ClassLayout;
 import io.supervised.engine.codec.reflect.JdkTypes;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.spi.Library;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -60,13 +62,24 @@ public final class StateView {
     DeclaredType type = rules.schema().types().get(at);
     DeclaredType wanted =
         DeclaredType.of(view).typeIn(component.getAccessor(), component.getGenericType());
-    if (kept.get(at).isAnnotationPresent(Secret.class) || hasSecret(type, new HashSet<>())) {
+    if ((kept.get(at).isAnnotationPresent(Secret.class) && !isOwnView(view, kept.get(at)))
+        || hasSecret(type, new HashSet<>())) {
       throw ViewLog.LOG.secretComponent(name, view.getName());
     } else if (!fits(type, wanted)) {
       throw ViewLog.LOG.wrongComponent(
           name, view.getName(), kept.get(at).getGenericType().getTypeName());
     }
     return at;
+  }
+
+  /** A library may read its own secrets. It checks the users to whom it passes them on. */
+  private boolean isOwnView(Class<?> view, Field field) {
+    return Stream.of(view, rules.schema().bean(), field.getDeclaringClass())
+        .allMatch(type -> type.getPackage().isAnnotationPresent(Library.class)
+            && ProductClasses.contains(type.getName())
+            && Objects.equals(
+                type.getProtectionDomain().getCodeSource(),
+                view.getProtectionDomain().getCodeSource()));
   }
 
   private static boolean fits(DeclaredType field, DeclaredType component) {

@@ -10,6 +10,7 @@ import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentLog;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.UUID;
@@ -82,6 +83,12 @@ public final class RestorePause {
   /** The restore that is running or was interrupted, through whichever node. Never blocks. */
   public Optional<RestoreMarker> incomplete() {
     return marker().filter(marker -> !marker.complete());
+  }
+
+  /** The time of the last restore. Each restore notifies all members, so only the first use may block. */
+  public Optional<Instant> lastRestore() {
+    catchUp();
+    return marker().map(RestoreMarker::time);
   }
 
   private Optional<RestoreMarker> marker() {
