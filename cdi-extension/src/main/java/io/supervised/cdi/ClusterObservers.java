@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.ClusterNode;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.Received;
@@ -240,10 +241,7 @@ public final class ClusterObservers {
   }
 
   private static boolean mayHear(ObserverMethod<?> observer) {
-    Type observed = observer.getObservedType();
-    Type raw =
-        observed instanceof ParameterizedType parameterized ? parameterized.getRawType() : observed;
-    return raw instanceof Class<?> type
+    return Reflection.raw(observer.getObservedType()) instanceof Class<?> type
         && EVENTS.stream().anyMatch(type::isAssignableFrom)
         && observer.getObservedQualifiers().stream()
             .map(Annotation::annotationType)

@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Stateful;
@@ -161,13 +162,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   }
 
   private void inChild(ChildContext child, Callable<?> work) {
-    try {
-      frames.running(child, work);
-    } catch (RuntimeException failed) {
-      throw failed;
-    } catch (Exception impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    Unchecked.call(() -> frames.running(child, work));
   }
 
   private <V extends @Nullable Object> V inContexts(Callable<V> work) throws Exception {

@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.engine.base.thread.Futures;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.cdi.broadcast.Received;
@@ -177,9 +178,7 @@ final class EventPublisher implements SupervisorListener {
       List.of(several.getSuppressed()).forEach(ExtensionLog.LOG::asyncObserverFailed);
     } else if (failed != null) {
       ExtensionLog.LOG.asyncObserverFailed(
-          failed instanceof CompletionException && failed.getCause() != null
-              ? failed.getCause()
-              : failed);
+          Futures.unwrap(failed));
     }
   }
 

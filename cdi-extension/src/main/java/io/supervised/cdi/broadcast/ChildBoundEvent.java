@@ -1,5 +1,8 @@
 package io.supervised.cdi.broadcast;
 
+import java.util.stream.Stream;
+import io.supervised.engine.base.reflect.Reflection;
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.ChildContext;
 import io.supervised.cdi.inject.CreationContext;
 import jakarta.enterprise.event.Event;
@@ -29,17 +32,13 @@ public final class ChildBoundEvent<T> implements Event<T> {
 
   /** The instance fields of a bean class that hold an {@link Event}. */
   public static List<Field> fieldsOf(Class<?> bean) {
-    List<Field> fields = new ArrayList<>();
-    for (Class<?> type = bean; type != null; type = type.getSuperclass()) {
-      for (Field field : type.getDeclaredFields()) {
-        if (field.getType() == Event.class && !Modifier.isStatic(field.getModifiers())) {
-          field.setAccessible(true);
-          fields.add(field);
-        }
-      }
-    }
-    return List.copyOf(fields);
-  }
+    List<Field> fields = Reflection.hierarchy(bean)
+        .flatMap(type -> Stream.of(type.getDeclaredFields()))
+        .filter(field -> field.getType() == Event.class && !Modifier.isStatic(field.getModifiers()))
+        .toList();
+    fields.forEach(field -> field.setAccessible(true));
+    return fields;
+}
 
   /** Binds the events in these fields of a new instance to its child. */
   public static void bind(
@@ -55,13 +54,7 @@ public final class ChildBoundEvent<T> implements Event<T> {
   @Override
   public void fire(T event) {
     Callable<Object> firing = Executors.callable(() -> events.fire(event));
-    try {
-      frames.running(child, firing);
-    } catch (RuntimeException failed) {
-      throw failed;
-    } catch (Exception impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    Unchecked.call(() -> frames.running(child, firing));
   }
 
   @Override

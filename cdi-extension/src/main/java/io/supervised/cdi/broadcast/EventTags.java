@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
 import jakarta.enterprise.inject.Any;
@@ -104,11 +105,7 @@ final class EventTags {
   }
 
   static Object valueOf(Method member, Annotation annotation) {
-    try {
-      member.setAccessible(true);
-      return member.invoke(annotation);
-    } catch (ReflectiveOperationException failed) {
-      throw new IllegalStateException(failed);
-    }
+    member.setAccessible(true);
+return Unchecked.call(() -> member.invoke(annotation));
   }
 }

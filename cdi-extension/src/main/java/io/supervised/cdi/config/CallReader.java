@@ -29,19 +29,6 @@ final class CallReader {
   }
 
   private List<String> allowed() {
-    String key = "supervised.serialization.allow";
-    List<String> patterns = new ArrayList<>();
-    for (String each : keys.raw(key).orElse("").split(",", -1)) {
-      String pattern = each.trim();
-      if (AllowList.isPattern(pattern)) {
-        patterns.add(pattern);
-      } else if (!pattern.isEmpty()) {
-        keys.problem(
-            key,
-            pattern,
-            "comma-separated class names or patterns such as com.acme.* and com.acme.**");
-      }
-    }
-    return patterns;
+    return keys.items("supervised.serialization.allow", "comma-separated class names or patterns such as com.acme.* and com.acme.**", AllowList::isPattern);
   }
 }

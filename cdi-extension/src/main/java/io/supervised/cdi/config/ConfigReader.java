@@ -154,16 +154,7 @@ public final class ConfigReader {
   }
 
   private Set<String> names(String key) {
-    Set<String> names = new TreeSet<>();
-    for (String each : keys.raw(key).orElse("").split(",", -1)) {
-      String name = each.trim();
-      if (isName(name)) {
-        names.add(name);
-      } else if (!name.isEmpty()) {
-        keys.problem(key, name, "comma-separated names, each consisting of " + NAME_FORM);
-      }
-    }
-    return names;
+    return new TreeSet<>(keys.items(key, "comma-separated names, each consisting of " + NAME_FORM, ConfigReader::isName));
   }
 
   /** The number of children of a bean. Its own key overrides the annotation, which overrides the default for all beans. */

@@ -203,6 +203,20 @@ final class Keys {
     return !text.isBlank() && !text.contains("\"");
   }
 
+  /** The items of a comma-separated value. Each invalid one is a problem, which names the expected form. */
+  List<String> items(String key, String form, Predicate<String> valid) {
+    List<String> items = new ArrayList<>();
+    for (String each : raw(key).orElse("").split(",", -1)) {
+      String item = each.trim();
+      if (valid.test(item)) {
+        items.add(item);
+      } else if (!item.isEmpty()) {
+        problem(key, item, form);
+      }
+    }
+    return items;
+  }
+
   /** The configured value of a key, or else the one that {@code supervised.data-source} implies. */
   Optional<String> raw(String key) {
     return configured(key).or(() -> production.of(key));

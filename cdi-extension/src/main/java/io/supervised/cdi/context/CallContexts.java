@@ -1,5 +1,6 @@
 package io.supervised.cdi.context;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.CallerIdentity;
 import io.supervised.cdi.config.ContextOptions;
 import io.supervised.cdi.definition.LibraryBeans;
@@ -301,15 +302,9 @@ public final class CallContexts {
       }
       CallContext context = CallContext.decode(entries);
       Callable<Object> traced = Executors.callable(() -> traces.resume(context.trace(), code));
-      try {
-        user.<Object, Exception, Exception>actAs(
+      Unchecked.call(() -> user.<Object, Exception, Exception>actAs(
             context.actingUser(),
-            () -> requests.in(() -> participants().propagators().with(context.values(), traced)));
-      } catch (RuntimeException failed) {
-        throw failed;
-      } catch (Exception impossible) {
-        throw new IllegalStateException(impossible);
-      }
+            () -> requests.in(() -> participants().propagators().with(context.values(), traced))));
     }
 
     /** The layers have the order of those of a call. The guard also covers the callbacks at the end of the request. */

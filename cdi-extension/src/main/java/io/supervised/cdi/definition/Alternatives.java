@@ -1,5 +1,6 @@
 package io.supervised.cdi.definition;
 
+import io.supervised.engine.base.reflect.Reflection;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
@@ -38,10 +39,7 @@ public final class Alternatives {
 
   private static boolean standsFor(Bean<?> alternative, Bean<?> bean) {
     return alternative.getQualifiers().containsAll(bean.getQualifiers())
-        && alternative.getTypes().stream().anyMatch(type -> raw(type) == bean.getBeanClass());
+        && alternative.getTypes().stream().anyMatch(type -> Reflection.raw(type) == bean.getBeanClass());
   }
 
-  private static Type raw(Type type) {
-    return type instanceof ParameterizedType parameterized ? parameterized.getRawType() : type;
-  }
 }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.ejb;
 
+import io.supervised.engine.base.failure.Unchecked;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -34,10 +35,6 @@ final class EjbApi {
 
   /** The value of a member as text. */
   static String read(Annotation annotation, String member) {
-    try {
-      return String.valueOf(annotation.annotationType().getMethod(member).invoke(annotation));
-    } catch (ReflectiveOperationException otherApi) {
-      throw new IllegalStateException(otherApi);
-    }
+    return Unchecked.call(() -> String.valueOf(annotation.annotationType().getMethod(member).invoke(annotation)));
   }
 }

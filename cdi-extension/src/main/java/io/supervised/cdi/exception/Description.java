@@ -2,6 +2,7 @@ package io.supervised.cdi.exception;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.reflect.Reflection;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -47,21 +48,7 @@ record Description(Map<?, ?> fields, ClassLoader loader) {
   }
 
   private Class<?> load(String name) {
-    try {
-      return Class.forName(name, false, loader);
-    } catch (ClassNotFoundException absent) {
-      return Stream.<Class<?>>of(
-              boolean.class,
-              byte.class,
-              char.class,
-              short.class,
-              int.class,
-              long.class,
-              float.class,
-              double.class)
-          .filter(primitive -> primitive.getName().equals(name))
-          .findFirst()
-          .orElse(Object.class);
-    }
+    Class<?> primitive = Class.forPrimitiveName(name);
+    return primitive != null ? primitive : Reflection.findClass(name, loader).orElse(Object.class);
   }
 }

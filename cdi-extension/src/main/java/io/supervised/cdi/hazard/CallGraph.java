@@ -1,5 +1,6 @@
 package io.supervised.cdi.hazard;
 
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse;
@@ -155,15 +156,8 @@ final class CallGraph {
 
   /** The class through which a step uses a member; {@code Object} if there is none, or the application lacks it. */
   static Class<?> ownerOf(Executable in, Step step) {
-    if (step.owner().isEmpty()) {
-      return Object.class;
-    }
-    try {
-      return Class.forName(
-          step.owner().replace('/', '.'), false, in.getDeclaringClass().getClassLoader());
-    } catch (ClassNotFoundException | LinkageError optionalLibrary) {
-      return Object.class;
-    }
+    ClassLoader loader = in.getDeclaringClass().getClassLoader();
+    return step.owner().isEmpty() ? Object.class : Reflection.findClass(step.owner().replace('/', '.'), loader).orElse(Object.class);
   }
 
   /** The method that a class declares or inherits. */

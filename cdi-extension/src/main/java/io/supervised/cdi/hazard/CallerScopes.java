@@ -1,5 +1,6 @@
 package io.supervised.cdi.hazard;
 
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.ChildName;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
@@ -297,7 +298,7 @@ public final class CallerScopes {
   }
 
   private static Stream<Method> methodsOf(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+    return Reflection.hierarchy(type)
         .flatMap(each -> Stream.of(each.getDeclaredMethods()));
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.cdi.hazard;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.ChildContext;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.hazard.CallGraph.Site;
@@ -78,11 +79,7 @@ final class SelfInvocations {
       if (each.annotationType()
           .getName()
           .equals("org.eclipse.microprofile.faulttolerance.Fallback")) {
-        try {
-          return (String) each.annotationType().getMethod("fallbackMethod").invoke(each);
-        } catch (ReflectiveOperationException impossible) {
-          throw new IllegalStateException(impossible);
-        }
+        return Unchecked.call(() -> (String) each.annotationType().getMethod("fallbackMethod").invoke(each));
       }
     }
     return "";

@@ -1,5 +1,6 @@
 package io.supervised.cdi.inject;
 
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.Child;
 import io.supervised.ChildName;
 import io.supervised.ChildSpec;
@@ -254,8 +255,7 @@ public final class ChildPoints {
     Type type = asked instanceof ParameterizedType parameterized && isWrapper(asked)
         ? parameterized.getActualTypeArguments()[0]
         : asked;
-    Type raw = type instanceof ParameterizedType parameterized ? parameterized.getRawType() : type;
-    return raw instanceof Class<?> known ? known : null;
+    return Reflection.raw(type) instanceof Class<?> known ? known : null;
   }
 
   private static @Nullable ChildName named(InjectionPoint point) {

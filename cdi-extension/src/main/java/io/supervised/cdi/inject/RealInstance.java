@@ -1,5 +1,6 @@
 package io.supervised.cdi.inject;
 
+import io.supervised.engine.base.failure.Unchecked;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,6 @@ public final class RealInstance {
     if (Modifier.isStatic(field.getModifiers()) || !field.trySetAccessible()) {
       return null;
     }
-    try {
-      return field.get(of);
-    } catch (IllegalAccessException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Unchecked.call(() -> field.get(of));
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.inject;
 
+import io.supervised.engine.base.reflect.Reflection;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -81,9 +82,7 @@ public final class SupervisedPoints {
   }
 
   private boolean asksForSupervised(Type asked) {
-    Type raw =
-        asked instanceof ParameterizedType parameterized ? parameterized.getRawType() : asked;
-    return raw instanceof Class<?> type
+    return Reflection.raw(asked) instanceof Class<?> type
         && type != Object.class
         && supervised.stream().anyMatch(type::isAssignableFrom);
   }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.quarkus;
 
+import io.supervised.engine.base.reflect.Reflection;
 import jakarta.enterprise.inject.spi.AnnotatedConstructor;
 import jakarta.enterprise.inject.spi.AnnotatedField;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -56,14 +57,10 @@ record ReflectedType<T>(Class<T> element) implements AnnotatedType<T>, Reflected
 
   /** Includes those of superclasses. */
   <M> Stream<M> members(Function<Class<?>, M[]> declared) {
-    List<M> members = new ArrayList<>();
-    for (Class<?> type = element;
-        type != null && type != Object.class;
-        type = type.getSuperclass()) {
-      members.addAll(List.of(declared.apply(type)));
-    }
-    return members.stream();
-  }
+    return Reflection.hierarchy(element)
+        .filter(type -> type != Object.class)
+        .flatMap(type -> Stream.of(declared.apply(type)));
+}
 
   private record ReflectedField<T>(AnnotatedType<T> getDeclaringType, Field element)
       implements AnnotatedField<T>, ReflectedElement {

@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.cdi.log.ExtensionLog;
 import java.util.Collection;
 import java.util.List;
@@ -224,13 +225,7 @@ public final class ApplicationContexts implements Executor {
 
   /** Runs a task on this thread, in the module of a bean. */
   public void execute(Class<?> bean, Runnable task) {
-    try {
-      in(bean, Executors.callable(task));
-    } catch (RuntimeException failed) {
-      throw failed;
-    } catch (Exception impossible) {
-      throw new IllegalStateException("a task has no checked exceptions", impossible);
-    }
+    Unchecked.call(() -> in(bean, Executors.callable(task)));
   }
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {

@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.cdi.config.DataSourceLookup;
 import io.supervised.cdi.log.ExtensionLog;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
@@ -78,13 +79,7 @@ public final class ApplicationDataSources implements DataSourceLookup {
   }
 
   private DataSource inContexts(Callable<DataSource> lookup) {
-    try {
-      return contexts.in(lookup);
-    } catch (RuntimeException failed) {
-      throw failed;
-    } catch (Exception impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Unchecked.call(() -> contexts.in(lookup));
   }
 
   @SuppressWarnings("BanJNDI") // the name is the application's own configuration

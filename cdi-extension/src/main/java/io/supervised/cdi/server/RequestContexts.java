@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.failure.Unchecked;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -32,13 +33,7 @@ public final class RequestContexts {
 
   /** As {@link #in}, for work without checked exceptions. */
   public <V> V get(Supplier<V> work) {
-    try {
-      return in(work::get);
-    } catch (RuntimeException failed) {
-      throw failed;
-    } catch (Exception impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Unchecked.call(() -> in(work::get));
   }
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {

@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -15,7 +16,7 @@ record ServerObject(@Nullable Object target) {
 
   /** A class, for its static members and constructors. */
   static ServerObject type(String name, ClassLoader loader) {
-    return new ServerObject(Reflection.unchecked(() -> Class.forName(name, true, loader)));
+    return new ServerObject(Unchecked.call(() -> Class.forName(name, true, loader)));
   }
 
   /** A class that the class of this object can see. */
@@ -27,7 +28,7 @@ record ServerObject(@Nullable Object target) {
     Object[] values = unwrapped(arguments);
     Constructor<?> constructor =
         fitting(Stream.of(owner().getConstructors()), owner().getName(), values);
-    return new ServerObject(Reflection.unchecked(() -> constructor.newInstance(values)));
+    return new ServerObject(Unchecked.call(() -> constructor.newInstance(values)));
   }
 
   ServerObject call(String name, Object... arguments) {
@@ -36,11 +37,11 @@ record ServerObject(@Nullable Object target) {
         Stream.of(owner().getMethods(), owner().getDeclaredMethods()).flatMap(Stream::of),
         name,
         values);
-    return new ServerObject(Reflection.unchecked(() -> method.invoke(target, values)));
+    return new ServerObject(Unchecked.call(() -> method.invoke(target, values)));
   }
 
   ServerObject field(String name) {
-    return new ServerObject(Reflection.unchecked(() -> {
+    return new ServerObject(Unchecked.call(() -> {
       Field field = owner().getDeclaredField(name);
       field.setAccessible(true);
       return field.get(target);

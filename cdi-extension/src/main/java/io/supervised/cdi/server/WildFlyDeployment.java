@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ final class WildFlyDeployment {
   WildFlyDeployment(ClassLoader application) {
     String module =
         new ServerObject(application).call("getModule").call("getName").as(String.class);
-    server = Reflection.unchecked(() -> new WildFlyServices(application));
+    server = Unchecked.call(() -> new WildFlyServices(application));
     unit = server.valueOf("jboss", "deployment", "unit", module.replaceFirst("^deployment\\.", ""));
   }
 

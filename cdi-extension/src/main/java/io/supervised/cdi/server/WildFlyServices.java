@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -99,7 +100,7 @@ final class WildFlyServices {
   }
 
   ServerObject classOf(String module, String name) {
-    return ServerObject.type(name, Reflection.unchecked(() -> module(modules, module)));
+    return ServerObject.type(name, Unchecked.call(() -> module(modules, module)));
   }
 
   private Object binderOf(String jndiName) throws ReflectiveOperationException {

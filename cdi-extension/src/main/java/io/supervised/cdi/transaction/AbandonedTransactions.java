@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import io.supervised.engine.base.failure.Unchecked;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ObserverMethod;
@@ -59,13 +60,7 @@ public final class AbandonedTransactions {
 
   /** Notifies an observer, in the application's contexts. One that returns with an open transaction has failed. */
   public void notify(ObserverMethod<?> observer, Runnable notification) {
-    try {
-      rolledBackAfter(observer.getBeanClass(), Executors.callable(notification));
-    } catch (RuntimeException failed) {
-      throw failed;
-    } catch (Exception impossible) {
-      throw new IllegalStateException("a notification has no checked exceptions", impossible);
-    }
+    Unchecked.call(() -> rolledBackAfter(observer.getBeanClass(), Executors.callable(notification)));
   }
 
   /** Enables {@link #afterCallback}. Called on a thread of the application, because those of callbacks may lack its JNDI names. */

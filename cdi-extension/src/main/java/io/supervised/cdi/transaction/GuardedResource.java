@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.cdi.inject.ForwardingTarget;
 import io.supervised.cdi.inject.RealInstance;
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -56,13 +57,8 @@ public record GuardedResource(Object delegate) implements InvocationHandler, Ser
     if (method.getName().equals("equals") && arguments != null && arguments[0] == proxy) {
       return true;
     }
-    Object result;
-    try {
-      result = method.invoke(delegate, arguments);
-    } catch (InvocationTargetException thrown) {
-      throw thrown.getTargetException();
-    }
-    if (method.getName().equals("begin")) {
+    Object result = Reflection.forward(method, delegate, arguments);
+if (method.getName().equals("begin")) {
       CommitGuard.transactionBegan();
     }
     return result != null && method.getReturnType() == UserTransaction.class

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import java.util.function.Consumer;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.tls.Authentication;
 import io.supervised.engine.cluster.tls.Credentials;
@@ -60,76 +61,52 @@ public record ClusterOptions(
 
   /** These options with a supplier of the application's cache manager. */
   public ClusterOptions withDataGrid(Supplier<? extends @Nullable Object> cacheManager) {
-    return with(cacheManager, authentication, store);
+    return copy(copy -> copy.dataGrid = cacheManager);
   }
 
   /** These options for a node whose connections are authenticated. */
   public ClusterOptions with(Authentication required) {
-    return with(dataGrid, Optional.of(required), store);
+    return copy(copy -> copy.authentication = Optional.of(required));
   }
 
   /** These options with a store. */
   public ClusterOptions with(Store newStore) {
-    return with(dataGrid, authentication, Optional.of(newStore));
-  }
-
-  private ClusterOptions with(
-      Supplier<? extends @Nullable Object> grid,
-      Optional<Authentication> trust,
-      Optional<Store> data) {
-    return new ClusterOptions(
-        name,
-        nameChosen,
-        discovery,
-        segments,
-        distributed,
-        startTimeout,
-        grid,
-        trust,
-        data,
-        replicas,
-        application);
+    return copy(copy -> copy.store = Optional.of(newStore));
   }
 
   /** These options with a partitioned registry. */
   public ClusterOptions partitioned(ReplicaOptions copies) {
-    return new ClusterOptions(
-        name,
-        nameChosen,
-        discovery,
-        segments,
-        true,
-        startTimeout,
-        dataGrid,
-        authentication,
-        store,
-        copies,
-        application);
+    return copy(copy -> {
+      copy.distributed = true;
+      copy.replicas = copies;
+    });
   }
 
   /** These options with a supplier of the application's name. */
   public ClusterOptions withApplication(Supplier<Optional<String>> lookup) {
-    return withIdentity(lookup, nameChosen);
+    return copy(copy -> copy.application = lookup);
   }
 
   /** These options for an application that has set the name, even if to the default. */
   public ClusterOptions withChosenName() {
-    return withIdentity(application, true);
+    return copy(copy -> copy.nameChosen = true);
   }
 
-  private ClusterOptions withIdentity(Supplier<Optional<String>> lookup, boolean chosen) {
-    return new ClusterOptions(
-        name,
-        chosen,
-        discovery,
-        segments,
-        distributed,
-        startTimeout,
-        dataGrid,
-        authentication,
-        store,
-        replicas,
-        lookup);
+  private ClusterOptions copy(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ClusterOptions(name, copy.nameChosen, discovery, segments, copy.distributed, startTimeout, copy.dataGrid, copy.authentication, copy.store, copy.replicas, copy.application);
+  }
+
+  /** The components that a copy may replace. */
+  private final class Copy {
+    boolean nameChosen = nameChosen();
+    boolean distributed = distributed();
+    Supplier<? extends @Nullable Object> dataGrid = dataGrid();
+    Optional<Authentication> authentication = authentication();
+    Optional<Store> store = store();
+    ReplicaOptions replicas = replicas();
+    Supplier<Optional<String>> application = application();
   }
 
   /** Describes for the log which peers are trusted. */

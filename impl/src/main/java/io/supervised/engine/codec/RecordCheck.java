@@ -1,5 +1,6 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.stub.ClassCache;
 import io.supervised.engine.codec.reflect.ClassLayout;
@@ -40,7 +41,7 @@ public final class RecordCheck {
   private RecordCheck(Class<?> type) {
     fields = ClassLayout.storedFields(type);
     Class<?>[] types = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
-    constructor = Reflection.unchecked(() -> type.getDeclaredConstructor(types));
+    constructor = Unchecked.call(() -> type.getDeclaredConstructor(types));
     // In a closed module, the later invocation reports the access error.
     needed = constructor.trySetAccessible()
         && fields.stream().allMatch(Field::trySetAccessible)

@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.http;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -41,7 +42,7 @@ public final class Fields {
         for (RecordComponent component : record.getClass().getRecordComponents()) {
           Method accessor = component.getAccessor();
           accessor.setAccessible(true);
-          Object member = of(Reflection.unchecked(() -> accessor.invoke(record)));
+          Object member = of(Unchecked.call(() -> accessor.invoke(record)));
           if (component.isAnnotationPresent(Inline.class) && member instanceof Map<?, ?> inner) {
             members.putAll(inner);
           } else if (member != null) {

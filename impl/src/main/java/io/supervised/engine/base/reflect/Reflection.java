@@ -1,5 +1,9 @@
 package io.supervised.engine.base.reflect;
 
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Objects;
+import io.supervised.engine.base.failure.Unchecked;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -14,20 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class Reflection {
 
   private Reflection() {}
-
-  @FunctionalInterface
-  public interface Operation<V> {
-    V run() throws ReflectiveOperationException;
-  }
-
-  /** Runs an operation on members that are expected to exist; its failure causes an {@link IllegalStateException}. */
-  public static <V> V unchecked(Operation<V> operation) {
-    try {
-      return operation.run();
-    } catch (ReflectiveOperationException failed) {
-      throw new IllegalStateException(failed);
-    }
-  }
 
   /** A proxy in the class loader of this library, with which it is unloaded. */
   public static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -60,7 +50,7 @@ public final class Reflection {
     Class<?>[] types = Stream.of(record.getRecordComponents())
         .map(RecordComponent::getType)
         .toArray(Class<?>[]::new);
-    Constructor<R> constructor = unchecked(() -> record.getDeclaredConstructor(types));
+    Constructor<R> constructor = Unchecked.call(() -> record.getDeclaredConstructor(types));
     constructor.setAccessible(true);
     return constructor;
   }
@@ -72,6 +62,16 @@ public final class Reflection {
     } catch (ClassNotFoundException | LinkageError missing) {
       return Optional.empty();
     }
+  }
+
+  /** A class and its superclasses, from the subclass upward. */
+  public static Stream<Class<?>> hierarchy(Class<?> type) {
+    return Stream.iterate(type, Objects::nonNull, Class::getSuperclass);
+  }
+
+  /** The class of a parameterized type; any other type unchanged. */
+  public static Type raw(Type type) {
+    return type instanceof ParameterizedType generic ? generic.getRawType() : type;
   }
 
   /** A binary class name without its package and enclosing classes. */

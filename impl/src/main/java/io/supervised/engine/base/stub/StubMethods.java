@@ -2,6 +2,7 @@ package io.supervised.engine.base.stub;
 
 import static java.util.Comparator.comparing;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import java.io.ObjectOutputStream;
 import java.lang.invoke.MethodType;
@@ -44,7 +45,7 @@ final class StubMethods {
    * Represents {@link #WRITE_REPLACE} to the handler. It is a JDK method, because stubs in one loader may come from
    * several copies of this library.
    */
-  static final Method REPLACE_OBJECT = Reflection.unchecked(
+  static final Method REPLACE_OBJECT = Unchecked.call(
       () -> ObjectOutputStream.class.getDeclaredMethod("replaceObject", Object.class));
 
   private StubMethods() {}

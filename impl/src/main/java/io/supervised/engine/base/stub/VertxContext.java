@@ -1,5 +1,6 @@
 package io.supervised.engine.base.stub;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.thread.Futures;
 import java.lang.reflect.Method;
@@ -87,6 +88,6 @@ final class VertxContext {
 
   private static @Nullable Object invoke(
       Method method, @Nullable Object target, Object... arguments) {
-    return Reflection.unchecked(() -> method.invoke(target, arguments));
+    return Unchecked.call(() -> method.invoke(target, arguments));
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.state;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.Stateful;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.mapping.BeanSchema;
@@ -13,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class StatefulForm implements StateForm {
 
   private static final Method SNAPSHOT =
-      Reflection.unchecked(() -> Stateful.class.getMethod("snapshot"));
+      Unchecked.call(() -> Stateful.class.getMethod("snapshot"));
   private static final Method RESTORE =
-      Reflection.unchecked(() -> Stateful.class.getMethod("restore", Object.class, int.class));
+      Unchecked.call(() -> Stateful.class.getMethod("restore", Object.class, int.class));
 
   private final BeanSchema schema;
 

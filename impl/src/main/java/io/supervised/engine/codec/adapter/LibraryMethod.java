@@ -2,6 +2,7 @@ package io.supervised.engine.codec.adapter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -11,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 record LibraryMethod(Method method) {
 
   static LibraryMethod of(Class<?> owner, String name, Class<?>... parameters) {
-    Method method = Reflection.unchecked(() -> owner.getMethod(name, parameters));
+    Method method = Unchecked.call(() -> owner.getMethod(name, parameters));
     var _ = method.trySetAccessible(); // otherwise the call reports the access error
     return new LibraryMethod(method);
   }
 
   /** Loads a class of the same library by its name relative to the package of a known one. */
   static Class<?> sibling(Class<?> known, String name) {
-    return Reflection.unchecked(
+    return Unchecked.call(
         () -> Class.forName(known.getPackageName() + "." + name, false, known.getClassLoader()));
   }
 
   /** Reads a public static field. */
   static Object constant(Class<?> owner, String name) {
-    return Reflection.unchecked(() -> owner.getField(name).get(null));
+    return Unchecked.call(() -> owner.getField(name).get(null));
   }
 
   Object callStatic(@Nullable Object... arguments) {

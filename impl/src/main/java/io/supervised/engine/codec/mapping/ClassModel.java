@@ -2,6 +2,7 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.reflect.Allocator;
@@ -97,7 +98,7 @@ public final class ClassModel {
   private void addConstants() {
     for (Object constant : type.getEnumConstants()) {
       String name = ((Enum<?>) constant).name();
-      Field field = Reflection.unchecked(() -> type.getDeclaredField(name));
+      Field field = Unchecked.call(() -> type.getDeclaredField(name));
       constants.put(constant, shape.withFields(List.of(BeanSchema.name(name, field))));
     }
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.codec.mapping;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.reflect.Allocator;
 import io.supervised.engine.codec.tree.NodeKind;
@@ -53,7 +54,7 @@ final class KotlinTypes {
   }
 
   private static Object create(Class<?> type) {
-    return Reflection.unchecked(() -> type.getConstructor().newInstance());
+    return Unchecked.call(() -> type.getConstructor().newInstance());
   }
 
   private static Object freeze(Class<?> type, Object content) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.codec.reflect;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.lang.reflect.Array;
@@ -134,7 +135,7 @@ public final class ContentComparison {
   }
 
   private static boolean hasEquals(Class<?> type) {
-    var equals = Reflection.unchecked(() -> type.getMethod("equals", Object.class));
+    var equals = Unchecked.call(() -> type.getMethod("equals", Object.class));
     return equals.getDeclaringClass() != Object.class;
   }
 

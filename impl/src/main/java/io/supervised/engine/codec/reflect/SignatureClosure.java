@@ -1,5 +1,6 @@
 package io.supervised.engine.codec.reflect;
 
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.Keep;
 import io.supervised.event.Durable;
 import io.supervised.spi.StoresValues;
@@ -71,7 +72,7 @@ public final class SignatureClosure {
       if (parent instanceof ParameterizedType generic) {
         addAll(generic.getActualTypeArguments());
       }
-      enterBean(rawType(parent), beans);
+      enterBean((Class<?>) Reflection.raw(parent), beans);
     }));
   }
 
@@ -149,10 +150,6 @@ public final class SignatureClosure {
         Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()));
   }
 
-  private static Class<?> rawType(Type superType) {
-    return (Class<?>)
-        (superType instanceof ParameterizedType generic ? generic.getRawType() : superType);
-  }
 
   private void addAll(Type... types) {
     for (Type type : types) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.query;
 
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.stub.ClassCache;
 import io.supervised.engine.child.state.ViewLog;
@@ -42,7 +43,7 @@ final class RowType<R> {
     }
     Class<?>[] types =
         COMPONENTS.get(type).stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-    constructor = Reflection.unchecked(() -> type.getDeclaredConstructor(types));
+    constructor = Unchecked.call(() -> type.getDeclaredConstructor(types));
     constructor.setAccessible(true);
   }
 
