@@ -23,13 +23,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Checks whether a class can be a supervised bean, including the rules for having a stub. */
-final class BeanRules {
+record BeanRules(BeanManager container) {
 
-  private final BeanManager container;
-
-  BeanRules(BeanManager container) {
-    this.container = container;
-  }
 
   /** Returns one sentence for each violation; empty if there is none. */
   List<String> objections(AnnotatedType<?> annotated) {

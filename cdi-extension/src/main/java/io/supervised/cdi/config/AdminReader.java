@@ -8,18 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads {@code supervised.admin.*} and {@code supervised.health.*}. */
-final class AdminReader {
+record AdminReader(Keys keys) {
 
   private static final String ADDRESS = "supervised.admin.address";
   private static final String TOKEN = "supervised.admin.token";
   private static final String TOKEN_FORM = "at least 16 characters without spaces";
   private static final int HIGHEST_PORT = 65_535 - AdminOptions.PORTS;
 
-  private final Keys keys;
-
-  AdminReader(Keys keys) {
-    this.keys = keys;
-  }
 
   AdminOptions admin() {
     AdminOptions defaults = AdminOptions.defaults();

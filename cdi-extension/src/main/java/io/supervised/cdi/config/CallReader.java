@@ -6,17 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads {@code supervised.call.*}, {@code supervised.mailbox.*} and {@code supervised.serialization.*}. */
-final class CallReader {
+record CallReader(Keys keys) {
 
   private static final int SMALLEST_FRAME = 1_024;
   private static final int LARGEST_FRAME = 256 << 20;
   private static final int LARGEST_MAILBOX = 1_000_000;
 
-  private final Keys keys;
-
-  CallReader(Keys keys) {
-    this.keys = keys;
-  }
 
   CallOptions calls() {
     CallOptions defaults = CallOptions.defaults();

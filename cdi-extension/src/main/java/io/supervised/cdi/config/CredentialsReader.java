@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the credentials of the transport, in one of four forms, and those of the admin endpoint. */
-final class CredentialsReader {
+record CredentialsReader(Keys keys) {
 
   static final String SECRET = "supervised.transport.secret";
 
@@ -33,11 +33,6 @@ final class CredentialsReader {
   private static final String ADMIN_TLS = "supervised.admin.tls.";
   private static final String PATH = "the path of a file";
 
-  private final Keys keys;
-
-  CredentialsReader(Keys keys) {
-    this.keys = keys;
-  }
 
   /** Whether connections are to be encrypted. */
   boolean areGiven() {

@@ -8,16 +8,11 @@ import java.util.Optional;
  * Reads how long on-demand children may be idle, and how many may be active. The bean's annotation decides whether they expire or are
  * passivated.
  */
-final class OnDemandReader {
+record OnDemandReader(Keys keys) {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration YEAR = Duration.ofDays(365);
 
-  private final Keys keys;
-
-  OnDemandReader(Keys keys) {
-    this.keys = keys;
-  }
 
   /** Applies the bean's settings to the annotated rules. */
   OnDemand rules(String bean, OnDemand annotated) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Reads {@code supervised.lease.*}, {@code supervised.quorum.*}, {@code supervised.takeover} and {@code supervised.partition}. */
-final class OwnershipReader {
+record OwnershipReader(Keys keys, DataSourceLookup dataSources) {
 
   static final String DATA_SOURCE = "supervised.quorum.data-source";
 
@@ -25,13 +25,6 @@ final class OwnershipReader {
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
   private static final Duration LONGEST_LEASE = Duration.ofMinutes(5);
 
-  private final Keys keys;
-  private final DataSourceLookup dataSources;
-
-  OwnershipReader(Keys keys, DataSourceLookup dataSources) {
-    this.keys = keys;
-    this.dataSources = dataSources;
-  }
 
   OwnershipOptions ownership(
       Discovery discovery, String cluster, Duration startTimeout, boolean mayBeInProcess) {

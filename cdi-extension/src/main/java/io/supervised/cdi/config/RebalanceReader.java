@@ -4,17 +4,12 @@ import io.supervised.engine.node.options.RebalanceOptions;
 import java.time.Duration;
 
 /** Reads {@code supervised.rebalance.*} and {@code supervised.shutdown.drain-timeout}. */
-final class RebalanceReader {
+record RebalanceReader(Keys keys) {
 
   private static final int MOST = 65_536;
   private static final Duration DAY = Duration.ofDays(1);
   private static final String FORM = "a duration from 0s to 24h";
 
-  private final Keys keys;
-
-  RebalanceReader(Keys keys) {
-    this.keys = keys;
-  }
 
   RebalanceOptions rebalance() {
     RebalanceOptions defaults = RebalanceOptions.defaults();

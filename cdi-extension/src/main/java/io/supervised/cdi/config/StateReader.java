@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads {@code supervised.state.*}, and the durability settings of each bean. */
-final class StateReader {
+record StateReader(Keys keys) {
 
   private static final int SMALLEST = 1_024;
   private static final int LARGEST = 256 << 20;
@@ -17,11 +17,6 @@ final class StateReader {
   private static final Map<String, Durability> WORDS = Map.of(
       "handoff", Durability.HANDOFF, "each-call", Durability.EACH_CALL, "every", Durability.EVERY);
 
-  private final Keys keys;
-
-  StateReader(Keys keys) {
-    this.keys = keys;
-  }
 
   int maxSize() {
     return keys.number(

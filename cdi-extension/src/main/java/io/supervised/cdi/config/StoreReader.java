@@ -9,20 +9,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Reads {@code supervised.store.*}. */
-final class StoreReader {
+record StoreReader(Keys keys, DataSourceLookup dataSources) {
 
   static final String PATH = "supervised.store.path";
   static final String DATA_SOURCE = "supervised.store.data-source";
   private static final String TYPE = "supervised.store.type";
   private static final String ON_FAILURE = "supervised.store.on-failure";
 
-  private final Keys keys;
-  private final DataSourceLookup dataSources;
-
-  StoreReader(Keys keys, DataSourceLookup dataSources) {
-    this.keys = keys;
-    this.dataSources = dataSources;
-  }
 
   /** The store that the application has configured, if any. */
   Optional<Store> store(String cluster, int segments, boolean mayBeInProcess) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads {@code supervised.transport.*}. */
-final class TransportReader {
+record TransportReader(Keys keys) {
 
   static final String DATA_SOURCE = "supervised.transport.data-source";
   static final String TOLERANCE = "supervised.transport.outage-tolerance";
@@ -42,11 +42,6 @@ final class TransportReader {
           + " optional port from 1024 to "
           + HIGHEST_PORT + ", such as 10.0.0.1,10.0.0.2:17900";
 
-  private final Keys keys;
-
-  TransportReader(Keys keys) {
-    this.keys = keys;
-  }
 
   Discovery discovery(String cluster, DataSourceLookup dataSources, boolean mayBeInProcess) {
     int port = keys.number(PORT, 1024, HIGHEST_PORT, Configuration.DEFAULT_PORT);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Finds the transactions that a handler begins with an object from JNDI. The node cannot replace that object as it does an
  * injected one, so it could not keep an attempt that it has ended from committing.
  */
-final class LookedUpTransactions {
+record LookedUpTransactions(CallGraph graph, Collection<Class<?>> beans) {
 
   private static final Set<String> BEGINNING =
       Set.of("jakarta.transaction.UserTransaction", "jakarta.transaction.TransactionManager");
@@ -28,13 +28,6 @@ final class LookedUpTransactions {
       "jakarta.ejb.EJBContext",
       "jakarta.ejb.SessionContext");
 
-  private final CallGraph graph;
-  private final Collection<Class<?>> beans;
-
-  LookedUpTransactions(CallGraph graph, Collection<Class<?>> beans) {
-    this.graph = graph;
-    this.beans = beans;
-  }
 
   /** One message for each method that these methods of a handler lead to, and that begins such a transaction. */
   Stream<String> from(Class<?> handler, List<Executable> entries) {
