@@ -435,6 +435,7 @@
                 <include>io/supervised/engine/child/bean/Policies*.class</include>
                 <include>io/supervised/engine/cluster/GridInput*.class</include>
                 <include>io/supervised/engine/cluster/GridPartitions*.class</include>
+                <include>io/supervised/engine/codec/NoReferences*.class</include>
                 <include>io/supervised/engine/node/NodePartition*.class</include>
                 <include>io/supervised/engine/node/RegistryInspector*.class</include>
                 <include>io/supervised/engine/registry/store/Intercepted*.class</include>

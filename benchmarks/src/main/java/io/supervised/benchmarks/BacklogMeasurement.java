@@ -9,6 +9,7 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -92,6 +93,7 @@ public final class BacklogMeasurement {
     try (ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).named("alone"),
         List.of(SupervisedBean.of("receiver", Hub.class, hubs)),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         BacklogMeasurement.class.getClassLoader())) {
       self.set(node);

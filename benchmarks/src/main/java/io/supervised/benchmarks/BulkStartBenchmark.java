@@ -4,6 +4,7 @@ import io.supervised.ChildSpec;
 import io.supervised.ChildState;
 import io.supervised.StartResult;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -127,6 +128,7 @@ public final class BulkStartBenchmark {
         Configuration.defaults().in(options).named(name),
         List.of(
             new SupervisedBean("idle", Idle.class, 1, false, false, InstanceFactory.of(Idle::new))),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         BulkStartBenchmark.class.getClassLoader());
     node.start();

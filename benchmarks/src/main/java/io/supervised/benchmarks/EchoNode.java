@@ -2,6 +2,7 @@ package io.supervised.benchmarks;
 
 import io.supervised.Child;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -34,8 +35,9 @@ final class EchoNode implements AutoCloseable {
         cluster, new LocalDiscovery(PORT, 6), 256, false, Duration.ofSeconds(30));
     supervisor = new ClusterSupervisor(
         Configuration.defaults().in(options.apply(usual)).named(name),
-        List.of(SupervisedBean.of("echo", Echo.class, InstanceFactory.of(Echo::new))
-            .withInstances(ECHOES)),
+        List.of(new SupervisedBean(
+            "echo", Echo.class, ECHOES, false, true, InstanceFactory.of(Echo::new))),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         EchoNode.class.getClassLoader());
     supervisor.start();

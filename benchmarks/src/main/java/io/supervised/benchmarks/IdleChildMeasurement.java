@@ -1,6 +1,7 @@
 package io.supervised.benchmarks;
 
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -45,8 +46,9 @@ public final class IdleChildMeasurement {
         Duration.ofSeconds(30));
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).named("alone"),
-        List.of(SupervisedBean.of("idle", Idle.class, InstanceFactory.of(Idle::new))
-            .withInstances(children)),
+        List.of(new SupervisedBean(
+            "idle", Idle.class, children, false, true, InstanceFactory.of(Idle::new))),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         IdleChildMeasurement.class.getClassLoader());
     node.start();

@@ -4,10 +4,13 @@ import io.supervised.Child;
 import io.supervised.Durability;
 import io.supervised.Stateful;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimeLimits;
+import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
@@ -83,11 +86,8 @@ public final class ManyNamesMeasurement {
     SupervisionOptions forgetful = SupervisionOptions.defaults().withRememberEnded(MEMORY);
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).with(forgetful).named("node-" + number),
-        List.of(
-            bean("visit", false),
-            bean("sleeper", true)
-                .withState(
-                    StateRules.of(Visit.class, Durability.HANDOFF, UNUSED, 0).orElseThrow())),
+        List.of(bean("visit", false), bean("sleeper", true)),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         ManyNamesMeasurement.class.getClassLoader());
     node.start();
@@ -97,15 +97,26 @@ public final class ManyNamesMeasurement {
   private static SupervisedBean bean(String name, boolean sleeps) {
     Class<?> type = sleeps ? Visit.class : Passing.class;
     OnDemand demand = new OnDemand(
-        Pattern.compile(name + "-\\d+"), Optional.of(UNUSED), sleeps, MOST_AWAKE / NODES);
+        Pattern.compile(name + "-\\d+"),
+        Optional.of(UNUSED),
+        sleeps,
+        MOST_AWAKE / NODES,
+        Optional.empty(),
+        Optional.empty());
     return new SupervisedBean(
-            name,
-            type,
-            1,
-            false,
-            false,
-            InstanceFactory.of(() -> sleeps ? new Visit() : new Passing()))
-        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand));
+        name,
+        type,
+        1,
+        false,
+        false,
+        InstanceFactory.of(() -> sleeps ? new Visit() : new Passing()),
+        BeanPolicy.DEFAULT.withOnDemand(demand),
+        TimedMethod.of(type),
+        List.of(),
+        sleeps
+            ? StateRules.of(Visit.class, Durability.HANDOFF, UNUSED, 0, List.of())
+            : Optional.empty(),
+        TimeLimits.NONE);
   }
 
   private static void callAll(ClusterSupervisor node, int number) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.supervised.ChildSpec;
 import io.supervised.OverloadedException;
 import io.supervised.Supervised;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -65,6 +66,7 @@ public final class SickSiblingMeasurement {
         Configuration.defaults().in(options).with(restartsSoon()).named(name),
         List.of(new SupervisedBean(
             "sibling", Sibling.class, 1, false, false, InstanceFactory.of(Sibling::new))),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         SickSiblingMeasurement.class.getClassLoader());
     node.start();

@@ -5,8 +5,12 @@ import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.Stateful;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimeLimits;
+import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
@@ -69,12 +73,21 @@ public final class StoreMeasurement {
     ClusterOptions usual = new ClusterOptions(
         cluster, new LocalDiscovery(port, 4), SEGMENTS, false, Duration.ofSeconds(30));
     SupervisedBean tallies = new SupervisedBean(
-            "tally", Tally.class, 1, false, false, InstanceFactory.of(Tally::new))
-        .withState(StateRules.of(Tally.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+        "tally",
+        Tally.class,
+        1,
+        false,
+        false,
+        InstanceFactory.of(Tally::new),
+        BeanPolicy.DEFAULT,
+        TimedMethod.of(Tally.class),
+        List.of(),
+        StateRules.of(Tally.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of()),
+        TimeLimits.NONE);
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options.apply(usual)).named(name),
         List.of(tallies),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         StoreMeasurement.class.getClassLoader());
     node.start();

@@ -25,7 +25,6 @@ import java.util.List;
 /** Checks whether a class can be a supervised bean, including the rules for having a stub. */
 record BeanRules(BeanManager container) {
 
-
   /** Returns one sentence for each violation; empty if there is none. */
   List<String> objections(AnnotatedType<?> annotated) {
     Class<?> type = annotated.getJavaClass();

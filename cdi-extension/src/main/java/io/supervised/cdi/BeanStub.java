@@ -16,8 +16,6 @@ record BeanStub(SupervisedBean bean, Supplier<ClusterSupervisor> supervisor)
     implements StubHandler {
 
   @Override
-  @SuppressWarnings(
-      "NullAway") // javac 17 hides the @Nullable of an array in another module's class file
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
     if (bean.entity().isPresent()) {
       throw ExtensionLog.LOG.whichEntity(bean.type().getSimpleName());

@@ -1,11 +1,11 @@
 package io.supervised.cdi;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.ClusterNode;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.ChildGivenUp;
@@ -37,8 +37,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -114,12 +112,7 @@ public final class ClusterObservers {
 
   /** Whether these are the qualifiers of an event that the supervisor fires. */
   public static boolean hasKind(Set<Annotation> qualifiers) {
-    for (Annotation qualifier : qualifiers) {
-      if (KINDS.contains(qualifier.annotationType())) {
-        return true;
-      }
-    }
-    return false;
+    return qualifiers.stream().map(Annotation::annotationType).anyMatch(KINDS::contains);
   }
 
   /** Whether the class of that name is, or is a superclass of, an event that the supervisor fires. */

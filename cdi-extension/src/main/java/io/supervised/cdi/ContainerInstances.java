@@ -1,6 +1,5 @@
 package io.supervised.cdi;
 
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Stateful;
@@ -15,6 +14,7 @@ import io.supervised.cdi.server.RequestContexts;
 import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.cdi.transaction.CommitGuard;
 import io.supervised.engine.ChildBoundSupervisor;
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -97,7 +97,6 @@ final class ContainerInstances<T> implements InstanceFactory {
     boolean needsOwnRequest = usesRequest();
     return new Instance() {
       @Override
-      @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
       public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
           throws IllegalAccessException, InvocationTargetException {
         Callable<@Nullable Object> invocation =

@@ -35,6 +35,7 @@ import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimeLimits;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
@@ -280,7 +281,8 @@ final class Deployment {
         policy,
         List.of(),
         List.of(),
-        state));
+        state,
+        TimeLimits.NONE));
   }
 
   /** The beans of the application, and the built-in ones that it needs. */

@@ -1,10 +1,11 @@
 package io.supervised.cdi;
 
-import io.supervised.engine.base.thread.Futures;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.engine.base.thread.Futures;
+import io.supervised.engine.base.thread.Lazy;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildCrashed;
@@ -46,7 +47,7 @@ final class EventPublisher implements SupervisorListener {
   private static final ChildEvent ANY_CHILD =
       new ChildEvent("", "", new ClusterNode("", new UUID(0, 0)), new Token(0, "", 0, 0));
 
-  private static final ThreadLocal<Object> FIRING = new ThreadLocal<>();
+  private static final ScopedValue<Object> FIRING = ScopedValue.newInstance();
 
   private final BeanManager container;
   private final ContainerAdapter adapter;
@@ -55,7 +56,9 @@ final class EventPublisher implements SupervisorListener {
   private final Map<Set<Annotation>, Boolean> observed = new ConcurrentHashMap<>();
 
   /** Every start and stop asks for it, and annotation literals compute their hash codes by reflection. */
-  private volatile @Nullable Boolean watchesActivations;
+  private final Lazy<Boolean> watchesActivations =
+      new Lazy<>(() -> isObserved(ANY_CHILD, ChildStarted.Literal.INSTANCE)
+          || isObserved(ANY_CHILD, ChildStopped.Literal.INSTANCE));
 
   /**
    * Creates a publisher for the observers of a container.
@@ -112,13 +115,7 @@ final class EventPublisher implements SupervisorListener {
 
   @Override
   public boolean watchesActivations() {
-    Boolean known = watchesActivations;
-    if (known == null) {
-      known = isObserved(ANY_CHILD, ChildStarted.Literal.INSTANCE)
-          || isObserved(ANY_CHILD, ChildStopped.Literal.INSTANCE);
-      watchesActivations = known;
-    }
-    return known;
+    return watchesActivations.get();
   }
 
   @Override
@@ -148,20 +145,17 @@ final class EventPublisher implements SupervisorListener {
         .fireAsync(container, asynchronous, event, kind)
         .whenComplete((done, failed) -> log(failed));
     contexts.execute(() -> {
-      FIRING.set(event);
       try {
-        adapter.fire(container, event, kind);
+        ScopedValue.where(FIRING, event).run(() -> adapter.fire(container, event, kind));
       } catch (RuntimeException | Error failed) { // from an unguarded observer
         ExtensionLog.LOG.observerFailed(event.getClass().getSimpleName(), event, failed);
-      } finally {
-        FIRING.remove();
       }
     });
   }
 
   /** Whether this thread fires the event for the supervisor, and not for the application. */
   static boolean isFiring(Object event) {
-    return event.equals(FIRING.get());
+    return FIRING.isBound() && event.equals(FIRING.get());
   }
 
   /**
@@ -177,8 +171,7 @@ final class EventPublisher implements SupervisorListener {
     if (failed instanceof CompletionException several && several.getSuppressed().length > 0) {
       List.of(several.getSuppressed()).forEach(ExtensionLog.LOG::asyncObserverFailed);
     } else if (failed != null) {
-      ExtensionLog.LOG.asyncObserverFailed(
-          Futures.unwrap(failed));
+      ExtensionLog.LOG.asyncObserverFailed(Futures.unwrap(failed));
     }
   }
 

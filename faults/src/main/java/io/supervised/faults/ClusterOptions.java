@@ -1,6 +1,7 @@
 package io.supervised.faults;
 
 import io.supervised.Durability;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.faults.check.evidence.SilenceLimit;
 import io.supervised.faults.node.Children;
@@ -218,6 +219,8 @@ record ClusterOptions(
         OptionalInt.empty(),
         line.choice("takeover", "strict", "fast").equals("fast"),
         line.choice("partition", "safe", "available").equals("available"),
-        Optional.empty());
+        Optional.empty(),
+        OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.faults;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.faults.history.Life;
 import io.supervised.faults.network.Network;
@@ -61,7 +62,9 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
             wanted.quorum(),
             options.trustsRefusals(Set.copyOf(peers).size() > 1),
             wanted.available(),
-            wanted.tieBreaker()),
+            wanted.tieBreaker(),
+            OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+            FormatGate.CURRENT),
         options.stored(),
         options.encrypted(),
         options.replicas(),

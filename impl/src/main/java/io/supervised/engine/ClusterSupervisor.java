@@ -14,6 +14,7 @@ import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.WorkCatalogs;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.base.thread.Lazy;
 import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallRules;
@@ -77,7 +78,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   private volatile boolean joined;
 
   /** Null until a unit of an ordinary bean or an intercepted method needs it. */
-  private volatile @Nullable Codec comparingCodec;
+  private final Lazy<Codec> comparingCodec;
 
   private Optional<AdminEndpoint> admin = Optional.empty();
 
@@ -85,18 +86,10 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * Creates a supervisor that has not started.
    *
    * @param beans the beans whose children it runs; their names are unique
+   * @param subscriptions the observers of cluster-wide events
    * @param loader the context class loader of all threads that run user code
    * @throws StartupException if the annotations of a bean are invalid
    */
-  public ClusterSupervisor(
-      Configuration configuration,
-      List<SupervisedBean> beans,
-      SupervisorListener listener,
-      ClassLoader loader) {
-    this(configuration, beans, Subscriptions.NONE, listener, loader);
-  }
-
-  /** Creates a supervisor that also has observers of cluster-wide events. */
   public ClusterSupervisor(
       Configuration configuration,
       List<SupervisedBean> beans,
@@ -125,6 +118,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
         new ChildReferences(types, this::anyChild),
         subscriptions,
         new CarriedFields());
+    this.comparingCodec = new Lazy<>(plan::comparingCodec);
   }
 
   /**
@@ -398,12 +392,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /** Records the arguments of a method that may run again; {@code maxObjects} limits each of them. */
   public ArgumentImages imagesOf(Method method, @Nullable Object[] arguments, int maxObjects) {
-    Codec codec = comparingCodec;
-    if (codec == null) {
-      codec = plan.comparingCodec();
-      comparingCodec = codec;
-    }
-    return ArgumentImages.of(method, arguments, codec, maxObjects);
+    return ArgumentImages.of(method, arguments, comparingCodec.get(), maxObjects);
   }
 
   /** The codec for stored values, which also allows these types. It writes what every compatible release can read. */

@@ -17,6 +17,7 @@ import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.wire.Digests;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
@@ -494,7 +495,7 @@ class ArchivedChildrenTest {
 
   private static ClusterOptions strict(ClusterOptions options, TestDatabase in) {
     return options.with(
-        DatabaseStore.in(in::source, options.name(), options.segments(), Clock.systemUTC())
+        DatabaseStore.in(in::source, options.name(), options.segments(), Clock.systemUTC(), true)
             .with(new FailurePolicy(true, SOON)));
   }
 
@@ -554,7 +555,7 @@ class ArchivedChildrenTest {
     ClusterOptions options = storeless();
     return start(
         name,
-        options.with(DatabaseStore.in(() -> source, options.name(), 4, Clock.systemUTC())
+        options.with(DatabaseStore.in(() -> source, options.name(), 4, Clock.systemUTC(), true)
             .with(new FailurePolicy(refuse, SOON, SOON))));
   }
 
@@ -568,18 +569,31 @@ class ArchivedChildrenTest {
                     : options)
             .with(SupervisionOptions.defaults().withRememberEnded(BRIEF))
             .named(name),
-        StoredCounter.bean(Durability.EACH_CALL)
+        BeanBuilder.from(StoredCounter.bean(Durability.EACH_CALL))
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-                Pattern.compile("c-.*"), Optional.of(BRIEF), true, Integer.MAX_VALUE))),
-        new SupervisedBean(
+                Pattern.compile("c-.*"),
+                Optional.of(BRIEF),
+                true,
+                Integer.MAX_VALUE,
+                Optional.empty(),
+                Optional.empty())))
+            .build(),
+        BeanBuilder.from(new SupervisedBean(
                 "alarm",
                 Alarm.class,
                 1,
                 false,
                 false,
-                self -> InstanceFactory.of(() -> new Alarm(self)).create(self))
-            .withState(StateRules.of(Alarm.class, Durability.EACH_CALL, SOON, 0).orElseThrow())
+                self -> InstanceFactory.of(() -> new Alarm(self)).create(self)))
+            .withState(StateRules.of(Alarm.class, Durability.EACH_CALL, SOON, 0, List.of())
+                .orElseThrow())
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-                Pattern.compile("alarm"), Optional.of(BRIEF), true, Integer.MAX_VALUE))));
+                Pattern.compile("alarm"),
+                Optional.of(BRIEF),
+                true,
+                Integer.MAX_VALUE,
+                Optional.empty(),
+                Optional.empty())))
+            .build());
   }
 }

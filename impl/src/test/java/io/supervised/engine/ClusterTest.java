@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildInfo;
 import io.supervised.ClusterNode;
 import io.supervised.Run;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -27,8 +28,10 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 class ClusterTest {
 
-  private static final SupervisedBean CARTS =
-      SupervisedBean.of("cart", Object.class, InstanceFactory.of(Object::new)).withInstances(40);
+  private static final SupervisedBean CARTS = BeanBuilder.from(
+          SupervisedBean.of("cart", Object.class, InstanceFactory.of(Object::new)))
+      .withInstances(40)
+      .build();
 
   private final CountDownLatch looped = new CountDownLatch(1);
   private final TestNodes nodes = new TestNodes("cluster-test");

@@ -14,18 +14,20 @@ import io.supervised.QuorumLostException;
 import io.supervised.Responsibility;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.Configurations;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.placement.PlacementOptions;
@@ -75,7 +77,9 @@ class FailedOperationsTest {
   @Test
   void an_operation_that_no_node_accepts_is_not_executed() {
     ClusterSupervisor a = nodes.start(
-        nodes.configuration().with(NOT_ELIGIBLE).with(CallOptions.defaults()).named("a"),
+        Configurations.with(nodes.configuration(), NOT_ELIGIBLE)
+            .with(CallOptions.defaults())
+            .named("a"),
         Desk.BEAN);
     assertThatThrownBy(() -> a.startChild(desk("desk")))
         .isInstanceOf(NotExecutedException.class)
@@ -239,14 +243,20 @@ class FailedOperationsTest {
         64,
         false,
         Duration.ofSeconds(60));
-    OwnershipOptions ownership =
-        new OwnershipOptions(LEASE, OptionalInt.empty(), false, false, Optional.empty());
+    OwnershipOptions ownership = new OwnershipOptions(
+        LEASE,
+        OptionalInt.empty(),
+        false,
+        false,
+        Optional.empty(),
+        OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
     Node node = Node.connect(new NodePlan(
         Configuration.defaults().in(options).with(ownership).named("node-" + number),
         List.of(Desk.BEAN),
         SupervisorListener.NONE,
         FailedOperationsTest.class.getClassLoader(),
-        References.NONE,
+        NoReferences.INSTANCE,
         Subscriptions.NONE,
         new CarriedFields()));
     pair.add(node);

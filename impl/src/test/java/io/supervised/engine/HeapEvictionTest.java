@@ -10,6 +10,7 @@ import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.NoSuchChildException;
 import io.supervised.PassivatedChild;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -159,7 +160,8 @@ class HeapEvictionTest {
         });
     options = options.with(
         shared
-            ? DatabaseStore.in(() -> source, options.name(), options.segments(), Clock.systemUTC())
+            ? DatabaseStore.in(
+                () -> source, options.name(), options.segments(), Clock.systemUTC(), true)
             : Store.in(
                 disks.resolve(name), options.name(), options.segments(), false, Clock.systemUTC()));
     Duration brief = Duration.ofMillis(100);
@@ -172,8 +174,14 @@ class HeapEvictionTest {
                     : options)
             .with(SupervisionOptions.defaults().withRememberEnded(brief))
             .named(name),
-        StoredCounter.bean(Durability.EACH_CALL)
+        BeanBuilder.from(StoredCounter.bean(Durability.EACH_CALL))
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-                Pattern.compile("c-.*"), Optional.of(brief), true, Integer.MAX_VALUE))));
+                Pattern.compile("c-.*"),
+                Optional.of(brief),
+                true,
+                Integer.MAX_VALUE,
+                Optional.empty(),
+                Optional.empty())))
+            .build());
   }
 }

@@ -13,7 +13,9 @@ import io.supervised.Durability;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Stateful;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -21,7 +23,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
@@ -155,18 +157,26 @@ class IsolatedNodeStateTest {
         64,
         false,
         Duration.ofSeconds(60));
-    OwnershipOptions ownership =
-        new OwnershipOptions(LEASE, OptionalInt.empty(), trustsRefusals, false, Optional.empty());
+    OwnershipOptions ownership = new OwnershipOptions(
+        LEASE,
+        OptionalInt.empty(),
+        trustsRefusals,
+        false,
+        Optional.empty(),
+        OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
     InstanceFactory lamps = self -> new LampInstance(self, new Lamp(() -> cut(number)));
-    SupervisedBean bean = SupervisedBean.of("lamp", Lamp.class, lamps)
+    SupervisedBean bean = BeanBuilder.from(SupervisedBean.of("lamp", Lamp.class, lamps))
         .withInstances(LAMPS)
-        .withState(StateRules.of(Lamp.class, Durability.EACH_CALL, LEASE, 0).orElseThrow());
+        .withState(
+            StateRules.of(Lamp.class, Durability.EACH_CALL, LEASE, 0, List.of()).orElseThrow())
+        .build();
     Node node = Node.connect(new NodePlan(
         Configuration.defaults().in(options).with(ownership).named("node-" + number),
         List.of(bean),
         SupervisorListener.NONE,
         IsolatedNodeStateTest.class.getClassLoader(),
-        References.NONE,
+        NoReferences.INSTANCE,
         Subscriptions.NONE,
         new CarriedFields()));
     nodes.put(number, node);

@@ -11,14 +11,16 @@ import io.supervised.ChildState;
 import io.supervised.QuorumLostException;
 import io.supervised.Responsibility;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
@@ -129,15 +131,23 @@ class IsolatedNodeTest {
   private void start(NodePorts place, String name) {
     ClusterOptions options = new ClusterOptions(
         "lone-test", new HostsDiscovery(place, places), 64, false, Duration.ofSeconds(60));
-    OwnershipOptions ownership =
-        new OwnershipOptions(LEASE, OptionalInt.empty(), false, false, Optional.empty());
+    OwnershipOptions ownership = new OwnershipOptions(
+        LEASE,
+        OptionalInt.empty(),
+        false,
+        false,
+        Optional.empty(),
+        OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
     InstanceFactory factory = self -> InstanceFactory.of(() -> new Named(self)).create(self);
     Node node = Node.connect(new NodePlan(
         Configuration.defaults().in(options).with(ownership).named(name),
-        List.of(SupervisedBean.of("lamp", Named.class, factory).withInstances(NAMES.size())),
+        List.of(BeanBuilder.from(SupervisedBean.of("lamp", Named.class, factory))
+            .withInstances(NAMES.size())
+            .build()),
         SupervisorListener.NONE,
         IsolatedNodeTest.class.getClassLoader(),
-        References.NONE,
+        NoReferences.INSTANCE,
         Subscriptions.NONE,
         new CarriedFields()));
     NodeSlot slot = new NodeSlot(List.of(), Configuration.defaults());

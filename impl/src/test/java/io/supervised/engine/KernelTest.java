@@ -13,12 +13,13 @@ import io.supervised.Keep;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
@@ -114,10 +115,12 @@ class KernelTest {
     private static Node join(String name, int port) {
       ClusterOptions cluster =
           new ClusterOptions("kernel", new LocalDiscovery(port, TestPorts.NODES), 64, false, START);
-      SupervisedBean bean = new SupervisedBean(
-              CHILD, Counter.class, 1, false, true, InstanceFactory.of(Counter::new))
-          .withState(StateRules.of(Counter.class, Durability.EACH_CALL, Duration.ofHours(1), 0)
-              .orElseThrow());
+      SupervisedBean bean = BeanBuilder.from(new SupervisedBean(
+              CHILD, Counter.class, 1, false, true, InstanceFactory.of(Counter::new)))
+          .withState(
+              StateRules.of(Counter.class, Durability.EACH_CALL, Duration.ofHours(1), 0, List.of())
+                  .orElseThrow())
+          .build();
       Node node = Node.connect(new NodePlan(
           Configuration.defaults()
               .in(cluster)
@@ -127,7 +130,7 @@ class KernelTest {
           List.of(bean),
           SupervisorListener.NONE,
           Failover.class.getClassLoader(),
-          References.NONE,
+          NoReferences.INSTANCE,
           Subscriptions.NONE,
           new CarriedFields()));
       node.join();

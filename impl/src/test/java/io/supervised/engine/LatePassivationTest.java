@@ -11,6 +11,7 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
@@ -137,15 +138,22 @@ class LatePassivationTest {
   private ClusterSupervisor start(String name) {
     return nodes.start(
         name,
-        new SupervisedBean(
+        BeanBuilder.from(new SupervisedBean(
                 "alarm",
                 Alarm.class,
                 1,
                 false,
                 false,
-                self -> InstanceFactory.of(() -> new Alarm(self)).create(self))
-            .withState(StateRules.of(Alarm.class, Durability.EACH_CALL, SOON, 0).orElseThrow())
+                self -> InstanceFactory.of(() -> new Alarm(self)).create(self)))
+            .withState(StateRules.of(Alarm.class, Durability.EACH_CALL, SOON, 0, List.of())
+                .orElseThrow())
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-                Pattern.compile("alarm-.*"), Optional.of(DISTANT), true, Integer.MAX_VALUE))));
+                Pattern.compile("alarm-.*"),
+                Optional.of(DISTANT),
+                true,
+                Integer.MAX_VALUE,
+                Optional.empty(),
+                Optional.empty())))
+            .build());
   }
 }

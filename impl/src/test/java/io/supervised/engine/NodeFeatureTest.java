@@ -13,6 +13,7 @@ import io.supervised.engine.child.activation.ActivationPart;
 import io.supervised.engine.child.activation.CallFilters;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CommitParticipant;
@@ -93,9 +94,12 @@ class NodeFeatureTest {
 
   @BeforeAll
   static void startNode() {
-    SupervisedBean bean = TwoNodes.template(Stock.class, InstanceFactory.of(Stock::new))
-        .withState(StateRules.of(Stock.class, Durability.EACH_CALL, Duration.ofHours(1), 0)
-            .orElseThrow());
+    SupervisedBean bean = BeanBuilder.from(
+            TwoNodes.template(Stock.class, InstanceFactory.of(Stock::new)))
+        .withState(
+            StateRules.of(Stock.class, Durability.EACH_CALL, Duration.ofHours(1), 0, List.of())
+                .orElseThrow())
+        .build();
     node = NODES.create("a", NODES.configuration().calls(), bean);
     node.slot.beforeJoin(joining -> {
       RATE_LIMIT.install(joining.host());

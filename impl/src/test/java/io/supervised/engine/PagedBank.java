@@ -15,6 +15,8 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -198,7 +200,8 @@ final class PagedBank implements AutoCloseable {
     InstanceFactory instances = self -> InstanceFactory.of(
             () -> new Account(self, started.get().entities(Account.class), this))
         .create(self);
-    SupervisedBean bean = new SupervisedBean("account", Account.class, 1, false, false, instances)
+    SupervisedBean bean = BeanBuilder.from(
+            new SupervisedBean("account", Account.class, 1, false, false, instances))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
             type.names(),
             Optional.of(Duration.ofHours(1)),
@@ -206,12 +209,14 @@ final class PagedBank implements AutoCloseable {
             Integer.MAX_VALUE,
             Optional.of(type),
             Optional.empty())))
-        .withState(
-            StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+        .withState(StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+            .orElseThrow())
+        .build();
     AdminOptions admin = new AdminOptions(adminPort, "127.0.0.1", Optional.of(TOKEN), false);
     started.set(new ClusterSupervisor(
         settings.apply(nodes.configuration().with(admin).named(name)),
         List.of(bean),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         getClass().getClassLoader()));
     nodes.register(started.get());

@@ -155,8 +155,8 @@ class PartitionedStateTest {
   void a_database_replaces_lost_replicas() {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    Supplier<Store> rows =
-        () -> DatabaseStore.in(() -> database, single.name(), single.segments(), Clock.systemUTC());
+    Supplier<Store> rows = () ->
+        DatabaseStore.in(() -> database, single.name(), single.segments(), Clock.systemUTC(), true);
     ClusterSupervisor a = start("a", single.with(rows.get()));
     ClusterSupervisor b = start("b", single.with(rows.get()));
     fill(List.of(a, b));

@@ -18,6 +18,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.engine.ReleasedDeposits.Deposit;
 import io.supervised.engine.ReleasedLoans.Loan;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -328,14 +329,19 @@ final class ReleasedBank implements AutoCloseable {
   }
 
   ClusterSupervisor start(DataSource database, FailurePolicy policy) {
-    return start(options -> options.with(
-        DatabaseStore.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
-            .with(policy)));
+    return start(options -> options.with(DatabaseStore.in(
+            () -> database, options.name(), options.segments(), Clock.systemUTC(), true)
+        .with(policy)));
   }
 
   ClusterSupervisor start(UnaryOperator<ClusterOptions> store) {
     OnDemand accounts = new OnDemand(
-        Pattern.compile("account-.+"), Optional.of(Duration.ofSeconds(1)), true, Integer.MAX_VALUE);
+        Pattern.compile("account-.+"),
+        Optional.of(Duration.ofSeconds(1)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.empty(),
+        Optional.empty());
     Configuration usual = nodes.configuration();
     node = new ClusterSupervisor(
         usual
@@ -346,13 +352,18 @@ final class ReleasedBank implements AutoCloseable {
             .with(new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(TOKEN), false))
             .named("only"),
         List.of(
-            bean("account", Account.class, Account::new, false)
-                .withPolicy(BeanPolicy.DEFAULT.withOnDemand(accounts)),
-            bean("card", Card.class, Card::new, false).withPolicy(entity("card", CARD_EXPIRY)),
-            bean("loan", Loan.class, this::newLoan, false)
-                .withPolicy(entity("loan", Duration.ofDays(3_650))),
-            bean("deposit", Deposit.class, deposits::newDeposit, false)
-                .withPolicy(entity("deposit", Duration.ofDays(365), Duration.ofDays(3_650))),
+            BeanBuilder.from(bean("account", Account.class, Account::new, false))
+                .withPolicy(BeanPolicy.DEFAULT.withOnDemand(accounts))
+                .build(),
+            BeanBuilder.from(bean("card", Card.class, Card::new, false))
+                .withPolicy(entity("card", CARD_EXPIRY))
+                .build(),
+            BeanBuilder.from(bean("loan", Loan.class, this::newLoan, false))
+                .withPolicy(entity("loan", Duration.ofDays(3_650)))
+                .build(),
+            BeanBuilder.from(bean("deposit", Deposit.class, deposits::newDeposit, false))
+                .withPolicy(entity("deposit", Duration.ofDays(365), Duration.ofDays(3_650)))
+                .build(),
             bean("savings", Savings.class, Savings::new, false),
             bean("office", Office.class, Office::new, true),
             bean("archive", Archive.class, self -> new Archive(), true)),
@@ -387,9 +398,10 @@ final class ReleasedBank implements AutoCloseable {
       String name, Class<T> type, Function<ChildContext, T> constructor, boolean autoStart) {
     InstanceFactory instances =
         self -> InstanceFactory.of(() -> constructor.apply(self)).create(self);
-    return new SupervisedBean(name, type, 1, false, autoStart, instances)
-        .withState(
-            StateRules.of(type, Durability.EACH_CALL, Duration.ofHours(1), 0).orElseThrow());
+    return BeanBuilder.from(new SupervisedBean(name, type, 1, false, autoStart, instances))
+        .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ofHours(1), 0, List.of())
+            .orElseThrow())
+        .build();
   }
 
   void advance(Duration time) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.NotExecutedException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
@@ -229,18 +230,24 @@ class StaleMemberTest {
         partitioned,
         START);
     if (stored) {
-      options =
-          options.with(DatabaseStore.in(this::storeSource, options.name(), 64, Clock.systemUTC()));
+      options = options.with(
+          DatabaseStore.in(this::storeSource, options.name(), 64, Clock.systemUTC(), true));
     }
     if (directories.isPresent()) {
       Path own = directories.get().resolve("node-" + number);
       options = options.with(Store.in(own, options.name(), 64, false, Clock.systemUTC()));
     }
-    JdbcTieBreaker arbiter = new JdbcTieBreaker(() -> source(number), options.name(), SOON);
+    JdbcTieBreaker arbiter = new JdbcTieBreaker(() -> source(number), options.name(), SOON, true);
     return nodes.start(
         TestNodes.configuration(options)
-            .with(
-                new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.of(arbiter)))
+            .with(new OwnershipOptions(
+                LEASE,
+                OptionalInt.empty(),
+                true,
+                false,
+                Optional.of(arbiter),
+                OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+                FormatGate.CURRENT))
             .named("node-" + number),
         StoredCounter.bean(Durability.EACH_CALL));
   }

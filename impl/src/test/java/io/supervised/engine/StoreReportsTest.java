@@ -181,7 +181,7 @@ class StoreReportsTest {
     return cluster.start(
         "a",
         usual -> new ClusterOptions(usual.name(), usual.discovery(), 4, false, usual.startTimeout())
-            .with(DatabaseStore.in(() -> source, storedName, 4, Clock.systemUTC())
+            .with(DatabaseStore.in(() -> source, storedName, 4, Clock.systemUTC(), true)
                 .with(new FailurePolicy(true, SOON, SOON))));
   }
 }

@@ -9,6 +9,7 @@ import io.supervised.ChildState;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Token;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -175,10 +176,11 @@ class TombstonePurgeTest {
     Store store =
         Store.in(disks.resolve(name), options.name(), options.segments(), false, Clock.systemUTC());
     SupervisionOptions shortRetention = SupervisionOptions.defaults().withRememberEnded(RETENTION);
-    SupervisedBean bean = new SupervisedBean(
-            "visit", Visit.class, 0, false, false, InstanceFactory.of(Visit::new))
-        .withState(
-            StateRules.of(Visit.class, Durability.EACH_CALL, RETENTION, 0).orElseThrow());
+    SupervisedBean bean = BeanBuilder.from(new SupervisedBean(
+            "visit", Visit.class, 0, false, false, InstanceFactory.of(Visit::new)))
+        .withState(StateRules.of(Visit.class, Durability.EACH_CALL, RETENTION, 0, List.of())
+            .orElseThrow())
+        .build();
     return nodes.start(
         nodes
             .configuration()

@@ -15,6 +15,7 @@ import io.supervised.UnitOfWork;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -80,7 +81,8 @@ final class TransferBank implements AutoCloseable {
         ClusterOptions plain = usual.cluster();
         ClusterOptions partitioned = plain.partitioned(new ReplicaOptions(2, Optional.empty()));
         Clock clock = Clock.systemUTC();
-        Store table = DatabaseStore.in(database::source, plain.name(), plain.segments(), clock);
+        Store table =
+            DatabaseStore.in(database::source, plain.name(), plain.segments(), clock, true);
         return usual.in(
             switch (this) {
               case MEMORY -> plain;
@@ -227,10 +229,12 @@ final class TransferBank implements AutoCloseable {
     InstanceFactory instances = self -> InstanceFactory.of(
             () -> new Account(this, self, node.get().entities(Account.class)))
         .create(self);
-    SupervisedBean bean = new SupervisedBean("account", Account.class, 1, false, false, instances)
+    SupervisedBean bean = BeanBuilder.from(
+            new SupervisedBean("account", Account.class, 1, false, false, instances))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
-        .withState(
-            StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+        .withState(StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+            .orElseThrow())
+        .build();
     ClusterOptions usual = nodes.options();
     Configuration configuration = nodes
         .configuration()

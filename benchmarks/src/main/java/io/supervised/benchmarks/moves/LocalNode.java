@@ -2,8 +2,12 @@ package io.supervised.benchmarks.moves;
 
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimeLimits;
+import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
@@ -43,6 +47,7 @@ final class LocalNode implements Node {
                 usual.drainTimeout()))
             .named(name),
         List.of(bean()),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         LocalNode.class.getClassLoader());
     supervisor.start();
@@ -51,9 +56,18 @@ final class LocalNode implements Node {
   private SupervisedBean bean() {
     InstanceFactory factory = self ->
         InstanceFactory.of(() -> new Counter(self, departures, arrivals)).create(self);
-    return new SupervisedBean("counter", Counter.class, 1, false, false, factory)
-        .withState(StateRules.of(Counter.class, Durability.HANDOFF, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+    return new SupervisedBean(
+        "counter",
+        Counter.class,
+        1,
+        false,
+        false,
+        factory,
+        BeanPolicy.DEFAULT,
+        TimedMethod.of(Counter.class),
+        List.of(),
+        StateRules.of(Counter.class, Durability.HANDOFF, Duration.ofSeconds(1), 0, List.of()),
+        TimeLimits.NONE);
   }
 
   @Override

@@ -1,21 +1,20 @@
 package io.supervised.cdi.broadcast;
 
-import java.util.stream.Stream;
-import io.supervised.engine.base.reflect.Reflection;
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.ChildContext;
 import io.supervised.cdi.inject.CreationContext;
+import io.supervised.engine.base.failure.Unchecked;
+import io.supervised.engine.base.reflect.Reflection;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.NotificationOptions;
 import jakarta.enterprise.util.TypeLiteral;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /** An {@link Event} in a field of a child. It fires as that child on any thread, such as one that completes an asynchronous method. */
 public final class ChildBoundEvent<T> implements Event<T> {
@@ -38,7 +37,7 @@ public final class ChildBoundEvent<T> implements Event<T> {
         .toList();
     fields.forEach(field -> field.setAccessible(true));
     return fields;
-}
+  }
 
   /** Binds the events in these fields of a new instance to its child. */
   public static void bind(

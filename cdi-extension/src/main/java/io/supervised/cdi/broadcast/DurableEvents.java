@@ -21,13 +21,11 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the events that children fire with {@link Durable} to their ledgers, and those that the ledgers deliver to the application's observers.
@@ -42,8 +40,8 @@ public final class DurableEvents {
   private final Set<Type> types = ConcurrentHashMap.newKeySet();
   private final Set<Annotation> qualifiers = ConcurrentHashMap.newKeySet();
 
-  @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
-  private final ThreadLocal<@Nullable EventDelivery> current = new ThreadLocal<>();
+  // not static: containers in one JVM must not share it
+  private final ScopedValue<EventDelivery> current = ScopedValue.newInstance();
 
   public DurableEvents(Supplier<ClusterSupervisor> supervisor, CreationContext frames) {
     this.supervisor = supervisor;
@@ -112,23 +110,20 @@ public final class DurableEvents {
   }
 
   private void notify(EventDelivery delivery, Runnable notification) {
-    current.set(delivery);
     try {
-      notification.run();
+      ScopedValue.where(current, delivery).run(notification);
     } catch (RuntimeException failed) {
       // OpenWebBeans wraps what the observer has thrown.
       throw failed.getCause() instanceof InvocationTargetException wrapper
               && wrapper.getCause() instanceof RuntimeException thrown
           ? thrown
           : failed;
-    } finally {
-      current.remove();
     }
   }
 
   /** The delivery whose observer runs on this thread. */
   public EventDelivery delivery() {
-    return Optional.ofNullable(current.get()).orElseThrow(DurableLog.LOG::noDelivery);
+    return current.orElseThrow(DurableLog.LOG::noDelivery);
   }
 
   /** Enters an event in the ledger of the child whose code runs on this thread. */

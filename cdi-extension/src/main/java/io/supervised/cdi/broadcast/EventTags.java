@@ -106,6 +106,6 @@ final class EventTags {
 
   static Object valueOf(Method member, Annotation annotation) {
     member.setAccessible(true);
-return Unchecked.call(() -> member.invoke(annotation));
+    return Unchecked.call(() -> member.invoke(annotation));
   }
 }

@@ -3,8 +3,8 @@ package io.supervised.cdi.broadcast;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.FormerNames;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.codec.reflect.SignatureClosure;
 import java.lang.annotation.Annotation;
@@ -90,7 +90,8 @@ final class StoredTags implements DurableObservers.Renames {
     /** A class that an observer has named must still be named by an event or observer. Otherwise it may have been replaced. */
     private Class<?> classOf(String name) {
       return only(known, type -> type.getName().equals(name))
-          .or(() -> name.startsWith("java.") ? Reflection.findClass(name, loader) : Optional.empty())
+          .or(() ->
+              name.startsWith("java.") ? Reflection.findClass(name, loader) : Optional.empty())
           .or(() -> only(known, type -> lists(type, name) || lists(type, simple(name))))
           .or(() -> only(known, type -> type.getSimpleName().equals(simple(name))))
           .or(() -> observed ? Optional.empty() : Reflection.findClass(name, loader))
@@ -171,7 +172,6 @@ final class StoredTags implements DurableObservers.Renames {
     }
     return parts;
   }
-
 
   private static boolean lists(AnnotatedElement declaration, String name) {
     FormerNames former = declaration.getAnnotation(FormerNames.class);

@@ -15,7 +15,6 @@ record AdminReader(Keys keys) {
   private static final String TOKEN_FORM = "at least 16 characters without spaces";
   private static final int HIGHEST_PORT = 65_535 - AdminOptions.PORTS;
 
-
   AdminOptions admin() {
     AdminOptions defaults = AdminOptions.defaults();
     Optional<Integer> port = keys.optionalNumber("supervised.admin.port", 1024, HIGHEST_PORT);

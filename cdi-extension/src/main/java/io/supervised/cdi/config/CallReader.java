@@ -2,7 +2,6 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.codec.allow.AllowList;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads {@code supervised.call.*}, {@code supervised.mailbox.*} and {@code supervised.serialization.*}. */
@@ -11,7 +10,6 @@ record CallReader(Keys keys) {
   private static final int SMALLEST_FRAME = 1_024;
   private static final int LARGEST_FRAME = 256 << 20;
   private static final int LARGEST_MAILBOX = 1_000_000;
-
 
   CallOptions calls() {
     CallOptions defaults = CallOptions.defaults();
@@ -24,6 +22,9 @@ record CallReader(Keys keys) {
   }
 
   private List<String> allowed() {
-    return keys.items("supervised.serialization.allow", "comma-separated class names or patterns such as com.acme.* and com.acme.**", AllowList::isPattern);
+    return keys.items(
+        "supervised.serialization.allow",
+        "comma-separated class names or patterns such as com.acme.* and com.acme.**",
+        AllowList::isPattern);
   }
 }

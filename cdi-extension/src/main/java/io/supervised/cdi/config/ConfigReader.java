@@ -154,7 +154,8 @@ public final class ConfigReader {
   }
 
   private Set<String> names(String key) {
-    return new TreeSet<>(keys.items(key, "comma-separated names, each consisting of " + NAME_FORM, ConfigReader::isName));
+    return new TreeSet<>(keys.items(
+        key, "comma-separated names, each consisting of " + NAME_FORM, ConfigReader::isName));
   }
 
   /** The number of children of a bean. Its own key overrides the annotation, which overrides the default for all beans. */

@@ -33,7 +33,6 @@ record CredentialsReader(Keys keys) {
   private static final String ADMIN_TLS = "supervised.admin.tls.";
   private static final String PATH = "the path of a file";
 
-
   /** Whether connections are to be encrypted. */
   boolean areGiven() {
     return Stream.of(SECRET, SECRET_FILE, CERTIFICATE, KEY_STORE)

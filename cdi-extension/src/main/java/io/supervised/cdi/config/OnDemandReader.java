@@ -13,7 +13,6 @@ record OnDemandReader(Keys keys) {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration YEAR = Duration.ofDays(365);
 
-
   /** Applies the bean's settings to the annotated rules. */
   OnDemand rules(String bean, OnDemand annotated) {
     String prefix = "supervised.bean." + bean + ".";

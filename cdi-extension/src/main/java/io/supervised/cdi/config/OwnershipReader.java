@@ -25,7 +25,6 @@ record OwnershipReader(Keys keys, DataSourceLookup dataSources) {
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
   private static final Duration LONGEST_LEASE = Duration.ofMinutes(5);
 
-
   OwnershipOptions ownership(
       Discovery discovery, String cluster, Duration startTimeout, boolean mayBeInProcess) {
     OwnershipOptions defaults = OwnershipOptions.defaults();

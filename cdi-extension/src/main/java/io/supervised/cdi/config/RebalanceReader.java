@@ -10,7 +10,6 @@ record RebalanceReader(Keys keys) {
   private static final Duration DAY = Duration.ofDays(1);
   private static final String FORM = "a duration from 0s to 24h";
 
-
   RebalanceOptions rebalance() {
     RebalanceOptions defaults = RebalanceOptions.defaults();
     return new RebalanceOptions(

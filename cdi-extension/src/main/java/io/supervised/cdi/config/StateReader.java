@@ -17,7 +17,6 @@ record StateReader(Keys keys) {
   private static final Map<String, Durability> WORDS = Map.of(
       "handoff", Durability.HANDOFF, "each-call", Durability.EACH_CALL, "every", Durability.EVERY);
 
-
   int maxSize() {
     return keys.number(
         "supervised.state.max-size", SMALLEST, LARGEST, SupervisionOptions.DEFAULT_MAX_STATE);

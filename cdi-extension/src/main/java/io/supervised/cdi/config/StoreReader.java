@@ -16,7 +16,6 @@ record StoreReader(Keys keys, DataSourceLookup dataSources) {
   private static final String TYPE = "supervised.store.type";
   private static final String ON_FAILURE = "supervised.store.on-failure";
 
-
   /** The store that the application has configured, if any. */
   Optional<Store> store(String cluster, int segments, boolean mayBeInProcess) {
     Optional<Path> path = keys.text(

@@ -17,8 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the settings for children that crash or hang, for the node and for each bean. */
-final class SupervisionReader {
+/**
+ * Reads the settings for children that crash or hang, for the node and for each bean.
+ *
+ * @param inheritsDefaults whether the application's defaults for all beans apply
+ */
+record SupervisionReader(Keys keys, boolean inheritsDefaults) {
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -38,16 +42,6 @@ final class SupervisionReader {
 
   private static final Map<String, ThreadKind> KINDS = Map.of(
       "auto", ThreadKind.AUTO, "platform", ThreadKind.PLATFORM, "virtual", ThreadKind.VIRTUAL);
-
-  private final Keys keys;
-
-  /** Whether the application's defaults for all beans apply. */
-  private final boolean inheritsDefaults;
-
-  SupervisionReader(Keys keys, boolean inheritsDefaults) {
-    this.keys = keys;
-    this.inheritsDefaults = inheritsDefaults;
-  }
 
   // ---- node settings
 

@@ -42,7 +42,6 @@ record TransportReader(Keys keys) {
           + " optional port from 1024 to "
           + HIGHEST_PORT + ", such as 10.0.0.1,10.0.0.2:17900";
 
-
   Discovery discovery(String cluster, DataSourceLookup dataSources, boolean mayBeInProcess) {
     int port = keys.number(PORT, 1024, HIGHEST_PORT, Configuration.DEFAULT_PORT);
     int range = keys.number("supervised.transport.port-range", 1, 99, Configuration.DEFAULT_RANGE);

@@ -1,6 +1,5 @@
 package io.supervised.cdi.context;
 
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.CallerIdentity;
 import io.supervised.cdi.config.ContextOptions;
 import io.supervised.cdi.definition.LibraryBeans;
@@ -8,6 +7,8 @@ import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.cdi.transaction.CommitGuard;
+import io.supervised.engine.base.failure.Unchecked;
+import io.supervised.engine.base.thread.Lazy;
 import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -65,7 +66,7 @@ public final class CallContexts {
   private final ThreadIdentity user;
   private final TaskLocal<Call> current = new TaskLocal<>();
 
-  private volatile @Nullable Participants participants;
+  private final Lazy<Participants> participants = new Lazy<>(this::lookUp);
   private volatile AccessChecks access;
 
   /** {@code inChild} tells whether the thread runs the code of a child. */
@@ -86,7 +87,7 @@ public final class CallContexts {
     this.inChild = inChild;
     this.access = new AccessChecks(options, List.of(), List.of(), false);
     this.user = new ThreadIdentity(
-        () -> participants().users(), () -> !carriesUser() && inChild.getAsBoolean());
+        () -> participants.get().users(), () -> !carriesUser() && inChild.getAsBoolean());
     this.requests = new RequestContexts(container);
   }
 
@@ -108,7 +109,7 @@ public final class CallContexts {
   }
 
   private boolean carriesNothing() {
-    return !carriesUser() && participants().propagators().isEmpty();
+    return !carriesUser() && participants.get().propagators().isEmpty();
   }
 
   private Identity carriedUser() {
@@ -122,17 +123,8 @@ public final class CallContexts {
 
   /** Looks up the application's beans, so that a mistake fails the start instead of the first call. */
   public void start() {
-    var _ = participants();
+    var _ = participants.get();
     transactions.checkCallbacks();
-  }
-
-  private Participants participants() {
-    Participants known = participants;
-    if (known == null) {
-      known = lookUp();
-      participants = known;
-    }
-    return known;
   }
 
   private Participants lookUp() {
@@ -164,7 +156,7 @@ public final class CallContexts {
   /** Runs a method of a child, with the caller's values if it is the called method rather than a callback or a timer. */
   public <V extends @Nullable Object> V restored(Method method, Callable<V> invocation)
       throws Exception {
-    Propagators propagators = participants().propagators();
+    Propagators propagators = participants.get().propagators();
     Call call = propagators.isEmpty() ? null : current.ofThread();
     return call != null && call.method().equals(method)
         ? propagators.with(call.context().values(), invocation)
@@ -240,7 +232,7 @@ public final class CallContexts {
 
     /** A task that runs within the wait of a call must not pass on the values of that call. */
     private Map<String, String> ownValues() {
-      Map<String, String> values = participants().propagators().capture();
+      Map<String, String> values = participants.get().propagators().capture();
       Call call = values.isEmpty() ? null : current.ofThread();
       if (call != null && current.get() == null) {
         values.entrySet().removeAll(call.context().values().entrySet());
@@ -258,7 +250,6 @@ public final class CallContexts {
       ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
       return new ContextPropagation.Scope() {
         @Override
-        @SuppressWarnings("NullAway") // javac 17 hides a @Nullable bound in another module
         public @Nullable Object run(Body call)
             throws IllegalAccessException, InvocationTargetException {
           return current.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
@@ -303,8 +294,9 @@ public final class CallContexts {
       CallContext context = CallContext.decode(entries);
       Callable<Object> traced = Executors.callable(() -> traces.resume(context.trace(), code));
       Unchecked.call(() -> user.<Object, Exception, Exception>actAs(
-            context.actingUser(),
-            () -> requests.in(() -> participants().propagators().with(context.values(), traced))));
+          context.actingUser(),
+          () ->
+              requests.in(() -> participants.get().propagators().with(context.values(), traced))));
     }
 
     /** The layers have the order of those of a call. The guard also covers the callbacks at the end of the request. */
@@ -314,7 +306,7 @@ public final class CallContexts {
       Class<?> bean = call.bean();
       CallContext context = CallContext.decode(call.context());
       Callable<V> checked = () -> transactions.rolledBackAfter(
-          bean, () -> participants().propagators().with(context.values(), code));
+          bean, () -> participants.get().propagators().with(context.values(), code));
       Callable<V> inModule =
           () -> contexts.in(bean, () -> commits.aroundHandler(bean, () -> requests.in(checked)));
       return traces.runHandler(

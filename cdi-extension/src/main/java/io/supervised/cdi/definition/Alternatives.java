@@ -4,8 +4,6 @@ import io.supervised.engine.base.reflect.Reflection;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +37,7 @@ public final class Alternatives {
 
   private static boolean standsFor(Bean<?> alternative, Bean<?> bean) {
     return alternative.getQualifiers().containsAll(bean.getQualifiers())
-        && alternative.getTypes().stream().anyMatch(type -> Reflection.raw(type) == bean.getBeanClass());
+        && alternative.getTypes().stream()
+            .anyMatch(type -> Reflection.raw(type) == bean.getBeanClass());
   }
-
 }

@@ -155,8 +155,13 @@ public final class AnnotatedPolicy {
       if (annotation.maxActive() < 1) {
         objections.accept("has maxActive = " + annotation.maxActive() + ": at least 1 is needed");
       }
-      return Optional.of(
-          new OnDemand(names, expiry.or(() -> sleep), sleeps(annotation), annotation.maxActive()));
+      return Optional.of(new OnDemand(
+          names,
+          expiry.or(() -> sleep),
+          sleeps(annotation),
+          annotation.maxActive(),
+          Optional.empty(),
+          Optional.empty()));
     } catch (PatternSyntaxException malformed) {
       objections.accept("its names pattern '" + annotation.names()
           + "' is not a valid regular expression; correct it");

@@ -3,7 +3,6 @@ package io.supervised.cdi.definition;
 import io.supervised.TimeLimit;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.child.bean.CronMethod;
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimeLimits;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
@@ -33,8 +32,7 @@ record AnnotatedTimeLimits(Placeholders placeholders, Consumer<String> errors) {
       "io.quarkus.scheduler.Scheduled$Schedules");
 
   /** The limits of a bean whose schedules are complete. */
-  TimeLimits of(SupervisedBean bean) {
-    Class<?> type = bean.type();
+  TimeLimits of(Class<?> type, List<TimedMethod> timers, List<CronMethod> crons) {
     if (Declarations.annotationsIn(type).noneMatch(TimeLimit.class::isInstance)) {
       return TimeLimits.NONE;
     }
@@ -44,7 +42,7 @@ record AnnotatedTimeLimits(Placeholders placeholders, Consumer<String> errors) {
         .findFirst()
         .flatMap(limit -> parse("it", limit));
     Map<Method, Duration> limits = new HashMap<>();
-    for (Method work : backgroundWork(bean)) {
+    for (Method work : backgroundWork(type, timers, crons)) {
       Declarations.of(type, work).methods().stream()
           .flatMap(each -> Stream.ofNullable(declared.get(each)))
           .findFirst()
@@ -54,12 +52,13 @@ record AnnotatedTimeLimits(Placeholders placeholders, Consumer<String> errors) {
     return new TimeLimits(limits, ofBean.orElse(null));
   }
 
-  private static List<Method> backgroundWork(SupervisedBean bean) {
+  private static List<Method> backgroundWork(
+      Class<?> type, List<TimedMethod> timers, List<CronMethod> crons) {
     return Stream.of(
-            bean.timers().stream().map(TimedMethod::method),
-            bean.crons().stream().map(CronMethod::method),
-            Receivers.of(bean.type()).methods().stream(),
-            Receivers.ofUndeliverable(bean.type()).methods().stream())
+            timers.stream().map(TimedMethod::method),
+            crons.stream().map(CronMethod::method),
+            Receivers.of(type).methods().stream(),
+            Receivers.ofUndeliverable(type).methods().stream())
         .flatMap(methods -> methods)
         .toList();
   }

@@ -149,7 +149,8 @@ public final class Schedules {
 
   /** Replaces the schedules of a bean, and the time limits of its background work. */
   public SupervisedBean applyTo(SupervisedBean bean) {
-    SupervisedBean scheduled = bean.withSchedules(timers, List.copyOf(crons.values()));
-    return scheduled.withTimeLimits(new AnnotatedTimeLimits(placeholders, errors).of(scheduled));
+    List<CronMethod> cronMethods = List.copyOf(crons.values());
+    AnnotatedTimeLimits limits = new AnnotatedTimeLimits(placeholders, errors);
+    return bean.withSchedules(timers, cronMethods, limits.of(bean.type(), timers, cronMethods));
   }
 }

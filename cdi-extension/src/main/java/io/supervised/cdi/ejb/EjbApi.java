@@ -35,6 +35,7 @@ final class EjbApi {
 
   /** The value of a member as text. */
   static String read(Annotation annotation, String member) {
-    return Unchecked.call(() -> String.valueOf(annotation.annotationType().getMethod(member).invoke(annotation)));
+    return Unchecked.call(
+        () -> String.valueOf(annotation.annotationType().getMethod(member).invoke(annotation)));
   }
 }

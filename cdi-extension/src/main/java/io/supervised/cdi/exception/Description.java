@@ -6,7 +6,6 @@ import io.supervised.engine.base.reflect.Reflection;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Typed access to the description of an exception. Descriptions are maps, so their keys are wire format and our class names are not. */

@@ -1,7 +1,7 @@
 package io.supervised.cdi.hazard;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.problem.Hazards;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
@@ -157,7 +157,9 @@ final class CallGraph {
   /** The class through which a step uses a member; {@code Object} if there is none, or the application lacks it. */
   static Class<?> ownerOf(Executable in, Step step) {
     ClassLoader loader = in.getDeclaringClass().getClassLoader();
-    return step.owner().isEmpty() ? Object.class : Reflection.findClass(step.owner().replace('/', '.'), loader).orElse(Object.class);
+    return step.owner().isEmpty()
+        ? Object.class
+        : Reflection.findClass(step.owner().replace('/', '.'), loader).orElse(Object.class);
   }
 
   /** The method that a class declares or inherits. */

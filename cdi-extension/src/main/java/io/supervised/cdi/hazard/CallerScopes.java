@@ -1,9 +1,9 @@
 package io.supervised.cdi.hazard;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.ChildName;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.reflect.JdkTypes;
 import io.supervised.spi.Library;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +41,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -298,8 +297,7 @@ public final class CallerScopes {
   }
 
   private static Stream<Method> methodsOf(Class<?> type) {
-    return Reflection.hierarchy(type)
-        .flatMap(each -> Stream.of(each.getDeclaredMethods()));
+    return Reflection.hierarchy(type).flatMap(each -> Stream.of(each.getDeclaredMethods()));
   }
 
   private static Type argumentOf(Type type) {

@@ -28,7 +28,6 @@ record LookedUpTransactions(CallGraph graph, Collection<Class<?>> beans) {
       "jakarta.ejb.EJBContext",
       "jakarta.ejb.SessionContext");
 
-
   /** One message for each method that these methods of a handler lead to, and that begins such a transaction. */
   Stream<String> from(Class<?> handler, List<Executable> entries) {
     HandlerCode reached = new HandlerCode(graph, beans, handler);

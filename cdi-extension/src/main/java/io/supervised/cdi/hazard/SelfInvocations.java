@@ -1,12 +1,11 @@
 package io.supervised.cdi.hazard;
 
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.ChildContext;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.transaction.UnitBeans;
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.base.stub.MemberUse.Kind;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -75,14 +74,14 @@ final class SelfInvocations {
 
   /** The name of its fallback method, or an empty text. Fault Tolerance is an optional library. */
   private static String fallbackOf(Executable method) {
-    for (Annotation each : method.getAnnotations()) {
-      if (each.annotationType()
-          .getName()
-          .equals("org.eclipse.microprofile.faulttolerance.Fallback")) {
-        return Unchecked.call(() -> (String) each.annotationType().getMethod("fallbackMethod").invoke(each));
-      }
-    }
-    return "";
+    return Stream.of(method.getAnnotations())
+        .filter(each -> each.annotationType()
+            .getName()
+            .equals("org.eclipse.microprofile.faulttolerance.Fallback"))
+        .map(each -> (String) Unchecked.call(
+            () -> each.annotationType().getMethod("fallbackMethod").invoke(each)))
+        .findFirst()
+        .orElse("");
   }
 
   private boolean isUnit(Executable code) {

@@ -1,12 +1,12 @@
 package io.supervised.cdi.inject;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.Child;
 import io.supervised.ChildName;
 import io.supervised.ChildSpec;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.stub.StubRules;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;

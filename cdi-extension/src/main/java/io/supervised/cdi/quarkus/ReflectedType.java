@@ -11,7 +11,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -60,7 +59,7 @@ record ReflectedType<T>(Class<T> element) implements AnnotatedType<T>, Reflected
     return Reflection.hierarchy(element)
         .filter(type -> type != Object.class)
         .flatMap(type -> Stream.of(declared.apply(type)));
-}
+  }
 
   private record ReflectedField<T>(AnnotatedType<T> getDeclaringType, Field element)
       implements AnnotatedField<T>, ReflectedElement {

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ProxiedCalls {
 
-  @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
   public @Nullable Object invoke(Instance instance, Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
     return instance.invoke(method, arguments);

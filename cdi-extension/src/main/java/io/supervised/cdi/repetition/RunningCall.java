@@ -40,7 +40,6 @@ public final class RunningCall {
   private record Tracked(Instance instance, BeanManager container) implements ForwardingInstance {
 
     @Override
-    @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
       if (of(instance.target()) != null) {

@@ -1,7 +1,7 @@
 package io.supervised.cdi.server;
 
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.engine.base.failure.Unchecked;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.supervised.cdi.server;
 
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.cdi.config.DataSourceLookup;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.engine.base.failure.Unchecked;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -43,7 +42,8 @@ public final class ApplicationDataSources implements DataSourceLookup {
 
   @Override
   public synchronized DataSource find(String name) {
-    return found.computeIfAbsent(name, wanted -> inContexts(() -> lookUp(wanted)));
+    return found.computeIfAbsent(
+        name, wanted -> Unchecked.call(() -> contexts.in(() -> lookUp(wanted))));
   }
 
   /**
@@ -76,10 +76,6 @@ public final class ApplicationDataSources implements DataSourceLookup {
     for (ContainerObject<?> next = held.poll(); next != null; next = held.poll()) {
       next.release();
     }
-  }
-
-  private DataSource inContexts(Callable<DataSource> lookup) {
-    return Unchecked.call(() -> contexts.in(lookup));
   }
 
   @SuppressWarnings("BanJNDI") // the name is the application's own configuration

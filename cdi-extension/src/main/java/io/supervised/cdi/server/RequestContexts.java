@@ -1,6 +1,7 @@
 package io.supervised.cdi.server;
 
 import io.supervised.engine.base.failure.Unchecked;
+import io.supervised.engine.base.thread.Lazy;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -16,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestContexts {
 
-  private final BeanManager container;
   private final RequestProbe probe;
   private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
-  private volatile @Nullable Instance<RequestContextController> controllers;
+  /** Resolved on first use, because the container must have started. */
+  private final Lazy<Instance<RequestContextController>> controllers;
 
   public RequestContexts(BeanManager container) {
-    this.container = container;
+    this.controllers =
+        new Lazy<>(() -> container.createInstance().select(RequestContextController.class));
     this.probe = new RequestProbe(container);
   }
 
@@ -38,7 +40,7 @@ public final class RequestContexts {
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {
     RequestContextController kept = idle.poll();
-    RequestContextController request = kept == null ? controllers().get() : kept;
+    RequestContextController request = kept == null ? controllers.get().get() : kept;
     boolean activated = request.activate();
     try {
       return work.call();
@@ -48,15 +50,5 @@ public final class RequestContexts {
       }
       idle.add(request);
     }
-  }
-
-  /** Resolved on first use, because the container must have started. */
-  private Instance<RequestContextController> controllers() {
-    Instance<RequestContextController> known = controllers;
-    if (known == null) {
-      known = container.createInstance().select(RequestContextController.class);
-      controllers = known;
-    }
-    return known;
   }
 }

@@ -1,7 +1,6 @@
 package io.supervised.cdi.server;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;

@@ -3,6 +3,7 @@ package io.supervised.cdi.telemetry;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.telemetry.Metric.Series;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -35,14 +36,8 @@ public final class Telemetry {
   }
 
   private static boolean hasMicrometer() {
-    try {
-      Class.forName(
-          "io.micrometer.core.instrument.MeterRegistry", false, Telemetry.class.getClassLoader());
-      return true;
-    } catch (ClassNotFoundException | LinkageError absent) {
-      ExtensionLog.LOG.trace("Micrometer is not available", absent);
-      return false;
-    }
+    String registry = "io.micrometer.core.instrument.MeterRegistry";
+    return Reflection.findClass(registry, Telemetry.class.getClassLoader()).isPresent();
   }
 
   /** Wraps the beans so that their methods are measured and traced. The measurement runs inside the span, for exemplars. */

@@ -60,7 +60,8 @@ public final class AbandonedTransactions {
 
   /** Notifies an observer, in the application's contexts. One that returns with an open transaction has failed. */
   public void notify(ObserverMethod<?> observer, Runnable notification) {
-    Unchecked.call(() -> rolledBackAfter(observer.getBeanClass(), Executors.callable(notification)));
+    Unchecked.call(
+        () -> rolledBackAfter(observer.getBeanClass(), Executors.callable(notification)));
   }
 
   /** Enables {@link #afterCallback}. Called on a thread of the application, because those of callbacks may lack its JNDI names. */

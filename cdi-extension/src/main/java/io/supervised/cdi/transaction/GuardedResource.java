@@ -1,8 +1,8 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.cdi.inject.ForwardingTarget;
 import io.supervised.cdi.inject.RealInstance;
+import io.supervised.engine.base.reflect.Reflection;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.AnnotatedField;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -12,7 +12,6 @@ import jakarta.transaction.UserTransaction;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -58,7 +57,7 @@ public record GuardedResource(Object delegate) implements InvocationHandler, Ser
       return true;
     }
     Object result = Reflection.forward(method, delegate, arguments);
-if (method.getName().equals("begin")) {
+    if (method.getName().equals("begin")) {
       CommitGuard.transactionBegan();
     }
     return result != null && method.getReturnType() == UserTransaction.class

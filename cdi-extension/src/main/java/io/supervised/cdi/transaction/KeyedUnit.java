@@ -74,7 +74,6 @@ public final class KeyedUnit {
       unit.keyed(EntityType.UNIT_KEYS + "/" + id, key, true);
       return result;
     }
-    @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
     long fingerprint = outcomes.fingerprint(method, arguments); // the body may change them
     UnitId attempt = unit.id();
     Object result = body.call();
@@ -89,7 +88,6 @@ public final class KeyedUnit {
     return result;
   }
 
-  @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
   private @Nullable Object replay(Receipt earlier, @Nullable Object[] arguments)
       throws InvocationTargetException {
     if (!outcomes.repeats(earlier, method, arguments)) {

@@ -16,8 +16,10 @@ class OnDemandReaderTest {
 
   private static final Pattern ANY = Pattern.compile(".*");
   private static final Optional<Duration> HOUR = Optional.of(Duration.ofHours(1));
-  private static final OnDemand ENDS = new OnDemand(ANY, HOUR, false, Integer.MAX_VALUE);
-  private static final OnDemand SLEEPS = new OnDemand(ANY, HOUR, true, Integer.MAX_VALUE);
+  private static final OnDemand ENDS =
+      new OnDemand(ANY, HOUR, false, Integer.MAX_VALUE, Optional.empty(), Optional.empty());
+  private static final OnDemand SLEEPS =
+      new OnDemand(ANY, HOUR, true, Integer.MAX_VALUE, Optional.empty(), Optional.empty());
 
   private final Map<String, String> values = new HashMap<>();
   private final Keys keys = new Keys(new TestSettings(values));
@@ -41,7 +43,8 @@ class OnDemandReaderTest {
     values.put("supervised.bean.cart.passivate-after", "P1D");
     values.put("supervised.bean.cart.max-active", "500");
     assertThat(reader.rules("cart", SLEEPS))
-        .isEqualTo(new OnDemand(ANY, Optional.of(Duration.ofDays(1)), true, 500));
+        .isEqualTo(new OnDemand(
+            ANY, Optional.of(Duration.ofDays(1)), true, 500, Optional.empty(), Optional.empty()));
   }
 
   @Test
@@ -49,7 +52,8 @@ class OnDemandReaderTest {
     values.put("supervised.bean.cart.passivate-after", "PT2S");
     values.put("supervised.bean.cart.max-active", "500");
     assertThat(reader.rules("cart", ENDS)).isEqualTo(ENDS);
-    OnDemand stays = new OnDemand(ANY, Optional.empty(), false, Integer.MAX_VALUE);
+    OnDemand stays = new OnDemand(
+        ANY, Optional.empty(), false, Integer.MAX_VALUE, Optional.empty(), Optional.empty());
     values.put("supervised.bean.cart.expire-after", "PT2S");
     assertThat(reader.rules("cart", stays)).isEqualTo(stays);
   }

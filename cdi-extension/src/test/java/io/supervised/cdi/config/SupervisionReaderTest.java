@@ -6,6 +6,7 @@ import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Supervised;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.Policies;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.executor.ServerExecutor;
@@ -32,7 +33,8 @@ class SupervisionReaderTest {
       Set.of(IllegalArgumentException.class),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   private static final Executor ANY = Runnable::run;
 
@@ -102,7 +104,8 @@ class SupervisionReaderTest {
             Set.of(),
             Optional.empty(),
             RebalanceRule.WHEN_IDLE,
-            Optional.empty()));
+            Optional.empty(),
+            NodeLabels.NONE));
     assertThat(reader.policy("annotated", Object.class, ANNOTATED, true)).isEqualTo(ANNOTATED);
     values.put("supervised.bean.cart.restart", "permanent");
     values.put("supervised.bean.cart.max-restarts", "0");
@@ -116,7 +119,8 @@ class SupervisionReaderTest {
             ANNOTATED.keepOn(),
             Optional.empty(),
             RebalanceRule.WHEN_IDLE,
-            Optional.empty()));
+            Optional.empty(),
+            NodeLabels.NONE));
     assertThat(reader.problems()).isEmpty();
   }
 

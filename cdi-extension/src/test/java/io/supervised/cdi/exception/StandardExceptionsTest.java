@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.ExceptionAdapter;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.testing.WithoutLibrary;
 import jakarta.persistence.OptimisticLockException;
@@ -29,7 +29,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StandardExceptionsTest {
 
   private final Codec codec = new Codec(
-      AllowList.of(List.of(), List.of()), getClass().getClassLoader(), 1 << 20, References.NONE);
+      AllowList.of(List.of(), List.of()),
+      List.of(),
+      getClass().getClassLoader(),
+      1 << 20,
+      NoReferences.INSTANCE);
 
   private Throwable transfer(Throwable thrown) {
     byte[] bytes = codec.encodeThrown(thrown);

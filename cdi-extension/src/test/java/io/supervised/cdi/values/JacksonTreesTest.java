@@ -12,7 +12,7 @@ import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.CallValues;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -64,11 +64,12 @@ class JacksonTreesTest {
     }
   }
 
-  private final StateRules rules =
-      StateRules.of(Wallet.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();
+  private final StateRules rules = StateRules.of(
+          Wallet.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+      .orElseThrow();
 
   private static Codec codec(AllowList allowed, ClassLoader loader) {
-    return new Codec(allowed, List.of(), loader, 1 << 20, References.NONE)
+    return new Codec(allowed, List.of(), loader, 1 << 20, NoReferences.INSTANCE)
         .with(() -> FormatGate.CURRENT, CallValues::new);
   }
 

@@ -30,7 +30,7 @@ import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.AdapterRules;
@@ -236,14 +236,14 @@ class ValueAdapterTest {
   }
 
   private static Object throughJson(Object value) {
-    StateRules rules =
-        StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();
+    StateRules rules = StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+        .orElseThrow();
     Codec codec = new Codec(
             AllowList.of(List.of(Vault.class), List.of()),
             List.of(AdapterRules.define(new PathAdapter())),
             Vault.class.getClassLoader(),
             1 << 20,
-            References.NONE)
+            NoReferences.INSTANCE)
         .with(() -> Adapters.LEVEL, CallValues::new);
     Vault vault = new Vault();
     vault.value = value;

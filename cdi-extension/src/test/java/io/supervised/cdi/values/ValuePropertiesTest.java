@@ -21,7 +21,7 @@ import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.AllowList;
@@ -124,17 +124,19 @@ class ValuePropertiesTest {
   /** A vault of one release, without a node. */
   private static final class Release implements StateOwner {
     final Vault vault = new Vault();
-    final StateRules rules =
-        StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();
+    final StateRules rules = StateRules.of(
+            Vault.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+        .orElseThrow();
     final InstanceState state = new InstanceState(rules);
     final Codec codec;
 
     Release(ClassLoader classes) {
       codec = new Codec(
               AllowList.of(List.of(Vault.class), List.of("generated.**")),
+              List.of(),
               classes,
               MAX_BYTES,
-              References.NONE)
+              NoReferences.INSTANCE)
           .with(() -> Adapters.LEVEL, CallValues::new);
     }
 

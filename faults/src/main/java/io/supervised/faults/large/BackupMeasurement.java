@@ -7,11 +7,14 @@ import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimeLimits;
+import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
@@ -231,14 +234,21 @@ public final class BackupMeasurement {
         Optional.of(type),
         Optional.empty());
     SupervisedBean bean = new SupervisedBean(
-            "note", Note.class, 1, false, false, InstanceFactory.of(Note::new))
-        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
-        .withState(
-            StateRules.of(Note.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+        "note",
+        Note.class,
+        1,
+        false,
+        false,
+        InstanceFactory.of(Note::new),
+        BeanPolicy.DEFAULT.withOnDemand(demand),
+        TimedMethod.of(Note.class),
+        List.of(),
+        StateRules.of(Note.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of()),
+        TimeLimits.NONE);
     ClusterOptions cluster = new ClusterOptions(
             CLUSTER, new LocalDiscovery(port, 2), SEGMENTS, false, PATIENCE)
         .partitioned(ReplicaOptions.DEFAULT)
-        .with(DatabaseStore.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC())
+        .with(DatabaseStore.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC(), true)
             .with(new FailurePolicy(true, FailurePolicy.DEFAULT.timeout())));
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults()
@@ -246,6 +256,7 @@ public final class BackupMeasurement {
             .with(new AdminOptions(port + 8, "127.0.0.1", Optional.of(token), false))
             .named("only"),
         List.of(bean),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         BackupMeasurement.class.getClassLoader());
     node.start();

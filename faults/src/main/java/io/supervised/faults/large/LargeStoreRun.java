@@ -193,7 +193,7 @@ public final class LargeStoreRun {
   private static void store(
       Seeder seeder, HikariDataSource pool, int from, int to, IntToLongFunction due) {
     long started = System.nanoTime();
-    Store store = DatabaseStore.in(() -> pool, CLUSTER, Seeder.SEGMENTS, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> pool, CLUSTER, Seeder.SEGMENTS, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, Duration.ofMinutes(1)));
     seeder.seed(store, "seeder", from, to, due);
     System.out.printf(

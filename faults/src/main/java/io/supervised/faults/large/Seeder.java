@@ -50,18 +50,21 @@ final class Seeder {
     String farDue = text(FAR_DUE_MILLIS);
     String templateLabel = label(TEMPLATE, 0);
     try {
-      store.startAndCatchUp(action -> {
-        for (int number = from; number < to; number++) {
-          String due = text(dueMillis.applyAsLong(number));
-          action.accept(name(number), entry.replace(farDue, due).getBytes(ISO_8859_1));
-          action.accept(
-              RegistryKey.stateOf(name(number)),
-              state
-                  .replace(farDue, due)
-                  .replace(templateLabel, label(number, 0))
-                  .getBytes(ISO_8859_1));
-        }
-      });
+      store.start(
+          action -> {
+            for (int number = from; number < to; number++) {
+              String due = text(dueMillis.applyAsLong(number));
+              action.accept(name(number), entry.replace(farDue, due).getBytes(ISO_8859_1));
+              action.accept(
+                  RegistryKey.stateOf(name(number)),
+                  state
+                      .replace(farDue, due)
+                      .replace(templateLabel, label(number, 0))
+                      .getBytes(ISO_8859_1));
+            }
+          },
+          _ -> null);
+      store.catchUp();
       store.migrateWhile(() -> true);
       store
           .archive()

@@ -2,7 +2,11 @@ package io.supervised.faults.node;
 
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimeLimits;
+import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
@@ -76,21 +80,33 @@ public final class FaultyNode {
         OverlapDetector.open(settings.detectorFile(), settings.allChildren());
     RecordedInstances workers = RecordedInstances.workers(log, detector, settings.effectMillis());
     List<SupervisedBean> beans = new ArrayList<>();
-    beans.add(SupervisedBean.of(Children.BEAN, workers.type(), workers)
-        .withInstances(settings.children()));
+    beans.add(new SupervisedBean(
+        Children.BEAN, workers.type(), settings.children(), false, true, workers));
     if (settings.counters().count() > 0) {
       beans.add(counters(
           settings.counters(), RecordedInstances.counters(log, detector, settings.children())));
     }
     return new ClusterSupervisor(
-        configuration(settings), beans, new NodeEvents(log), FaultyNode.class.getClassLoader());
+        configuration(settings),
+        beans,
+        Subscriptions.NONE,
+        new NodeEvents(log),
+        FaultyNode.class.getClassLoader());
   }
 
   private static SupervisedBean counters(Counters counters, RecordedInstances instances) {
-    return SupervisedBean.of(Counters.BEAN, instances.type(), instances)
-        .withInstances(counters.count())
-        .withState(StateRules.of(instances.type(), counters.durability(), SAVE_EVERY, 0)
-            .orElseThrow());
+    return new SupervisedBean(
+        Counters.BEAN,
+        instances.type(),
+        counters.count(),
+        false,
+        true,
+        instances,
+        BeanPolicy.DEFAULT,
+        TimedMethod.of(instances.type()),
+        List.of(),
+        StateRules.of(instances.type(), counters.durability(), SAVE_EVERY, 0, List.of()),
+        TimeLimits.NONE);
   }
 
   private static Configuration configuration(NodeSettings settings) {

@@ -1,6 +1,7 @@
 package io.supervised.faults.node;
 
 import io.supervised.Durability;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
@@ -115,7 +116,9 @@ public record NodeSettings(
         OptionalInt.empty(),
         Boolean.parseBoolean(text(properties, "fast")),
         Boolean.parseBoolean(text(properties, "available")),
-        Optional.empty());
+        Optional.empty(),
+        OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
   }
 
   /** How nodes find each other: at their addresses, or if that is one for all, by their ports. */

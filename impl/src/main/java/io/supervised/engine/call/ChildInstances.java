@@ -25,8 +25,7 @@ final class ChildInstances {
   private final WeakIdentityMap<Reference> children = new WeakIdentityMap<>();
 
   // not static: nodes in one JVM have children of the same names
-  @SuppressWarnings("ThreadLocalUsage")
-  private final ThreadLocal<@Nullable Creation> creation = new ThreadLocal<>();
+  private final ScopedValue<Creation> creation = ScopedValue.newInstance();
 
   /**
    * A running factory. A {@code @PostConstruct} method can pass {@code this} before the container has returned it.
@@ -50,14 +49,7 @@ final class ChildInstances {
     Class<?> bean = plan.bean().type();
     Creation running = new Creation(
         bean, new Reference(plan.name(), bean.getName(), true, null), new ArrayList<>());
-    Creation outer = creation.get();
-    creation.set(running);
-    Instance created;
-    try {
-      created = factory.create(child);
-    } finally {
-      creation.set(outer);
-    }
+    Instance created = ScopedValue.where(creation, running).call(() -> factory.create(child));
     if (!running.passed().isEmpty() && !running.passed().stream().allMatch(created::is)) {
       created.destroy();
       throw StubMessages.MESSAGES.otherInstancePassed(plan.name(), bean.getName());
@@ -91,7 +83,7 @@ final class ChildInstances {
   }
 
   private @Nullable Reference ofNewInstance(Object object) {
-    Creation running = creation.get();
+    Creation running = creation.isBound() ? creation.get() : null;
     if (running == null || !running.bean().isInstance(object)) {
       return null;
     }

@@ -1,12 +1,12 @@
 package io.supervised.engine.cluster;
 
-import java.util.function.Consumer;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.tls.Authentication;
 import io.supervised.engine.cluster.tls.Credentials;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,18 @@ public record ClusterOptions(
   private ClusterOptions copy(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
-    return new ClusterOptions(name, copy.nameChosen, discovery, segments, copy.distributed, startTimeout, copy.dataGrid, copy.authentication, copy.store, copy.replicas, copy.application);
+    return new ClusterOptions(
+        name,
+        copy.nameChosen,
+        discovery,
+        segments,
+        copy.distributed,
+        startTimeout,
+        copy.dataGrid,
+        copy.authentication,
+        copy.store,
+        copy.replicas,
+        copy.application);
   }
 
   /** The components that a copy may replace. */

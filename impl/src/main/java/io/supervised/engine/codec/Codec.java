@@ -39,18 +39,13 @@ public final class Codec {
   private static final int SHARED_STRING_LIMIT_DIVISOR = 4;
 
   /**
-   * A codec for one application.
+   * A codec for one application. It reads adapted values, and writes them once it is given the format level.
    *
    * @param allowed the classes that may be written and read
    * @param loader loads the classes of the application
    * @param maxBytes the maximum size of the frame of one call or reply
    * @param references converts child references
    */
-  public Codec(AllowList allowed, ClassLoader loader, int maxBytes, References references) {
-    this(allowed, List.of(), loader, maxBytes, references);
-  }
-
-  /** The same for an application with adapters. It reads adapted values, and writes them once it is given the format level. */
   public Codec(
       AllowList allowed,
       List<AdapterDefinition> adapters,

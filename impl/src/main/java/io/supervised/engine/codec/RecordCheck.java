@@ -1,7 +1,6 @@
 package io.supervised.engine.codec;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.stub.ClassCache;
 import io.supervised.engine.codec.reflect.ClassLayout;
 import io.supervised.engine.codec.reflect.ConstructorCode;

@@ -7,19 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts child references, which are serialized as the name of the child and recreated by the receiver. */
 public interface References {
 
-  /** Recognizes no references. */
-  References NONE = new References() {
-    @Override
-    public @Nullable Reference of(Object object) {
-      return null;
-    }
-
-    @Override
-    public @Nullable Object resolve(Reference reference) {
-      return null;
-    }
-  };
-
   /**
    * The serial form of a child reference.
    *

@@ -31,11 +31,6 @@ public final class JdbcDatabase implements SharedDatabase {
   private final Optional<TransactionRunner.Work<Boolean>> soleCopy;
   private final boolean mayBeInProcess;
 
-  /** The supplier is asked for each connection. The database may run in this process. */
-  public JdbcDatabase(DatabaseRole role, Supplier<DataSource> dataSource) {
-    this(role, dataSource, true);
-  }
-
   /** Unless {@code mayBeInProcess}, {@link #prepare} refuses a database that runs in this process. */
   public JdbcDatabase(DatabaseRole role, Supplier<DataSource> dataSource, boolean mayBeInProcess) {
     this(role, dataSource, Optional.empty(), mayBeInProcess);

@@ -42,7 +42,7 @@ public final class ChildWiring {
     this.stateCodec = node.plan.stateCodec(node.formats);
     this.threads = new ChildThreads(
         node.prefix,
-        supervision.threads(),
+        supervision.threads().makers(node.plan.loader()),
         supervision.serverExecutor(),
         node.plan.loader(),
         node.timer.executor());

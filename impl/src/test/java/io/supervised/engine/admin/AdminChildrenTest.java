@@ -10,6 +10,7 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -70,14 +71,19 @@ class AdminChildrenTest {
     ClusterSupervisor node = nodes.start(
         admin,
         "a",
-        new SupervisedBean("ledger", Ledger.class, 1, false, false, InstanceFactory.of(Ledger::new))
+        BeanBuilder.from(new SupervisedBean(
+                "ledger", Ledger.class, 1, false, false, InstanceFactory.of(Ledger::new)))
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
                 Pattern.compile(".*"),
                 Optional.of(Duration.ofSeconds(1)),
                 true,
-                Integer.MAX_VALUE)))
-            .withState(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-                .orElseThrow()));
+                Integer.MAX_VALUE,
+                Optional.empty(),
+                Optional.empty())))
+            .withState(StateRules.of(
+                    Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+                .orElseThrow())
+            .build());
     List.of("north", "south").forEach(name -> node.child(Ledger.class, name).run(Ledger::add));
     await().atMost(SOON).until(() -> run(node, "status").contains("\"passivated\":2"));
     assertThat(run(node, "children --state=passivated --limit=1"))
@@ -93,12 +99,14 @@ class AdminChildrenTest {
 
   @Test
   void each_node_shows_a_failed_scheduled_run() throws NoSuchMethodException {
-    SupervisedBean bean = SupervisedBean.of("ledger", Ledger.class, InstanceFactory.of(Ledger::new))
+    SupervisedBean bean = BeanBuilder.from(
+            SupervisedBean.of("ledger", Ledger.class, InstanceFactory.of(Ledger::new)))
         .withCrons(List.of(new CronMethod(
             Ledger.class.getMethod("settle"),
             last -> Optional.of(last.plusMillis(500)),
             Cron.Missed.RUN_ONCE,
-            "")));
+            "")))
+        .build();
     for (ClusterSupervisor node :
         List.of(nodes.start(admin, "a", bean), nodes.start(admin, "b", bean))) {
       await().atMost(SOON).untilAsserted(() -> {

@@ -10,6 +10,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.options.AdminOptions;
@@ -97,9 +98,11 @@ class AdminTest {
 
   @Test
   void every_node_reports_call_metrics_of_the_whole_cluster() throws Exception {
-    SupervisedBean clerks = SupervisedBean.of("clerk", Clerk.class, InstanceFactory.of(Clerk::new))
+    SupervisedBean clerks = BeanBuilder.from(
+            SupervisedBean.of("clerk", Clerk.class, InstanceFactory.of(Clerk::new)))
         .withInstances(8)
-        .withPolicy(TestNodes.NEVER_CRASHES);
+        .withPolicy(TestNodes.NEVER_CRASHES)
+        .build();
     AdminOptions options = new AdminOptions(port, "127.0.0.1", Optional.empty(), false);
     List<ClusterSupervisor> both =
         List.of(nodes.start(options, "a", clerks), nodes.start(options, "b", clerks));

@@ -15,6 +15,8 @@ import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.EntityType;
@@ -225,8 +227,12 @@ class JobPauseTest {
 
   @Test
   void the_job_that_has_crashed_a_child_is_paused_while_the_child_is_given_up() {
-    ClusterSupervisor node =
-        nodes.start(admin, "north", poller(false, false).withPolicy(TestNodes.THREE_RESTARTS));
+    ClusterSupervisor node = nodes.start(
+        admin,
+        "north",
+        BeanBuilder.from(poller(false, false))
+            .withPolicy(TestNodes.THREE_RESTARTS)
+            .build());
     script.pollFails = true;
     node.startChild(ChildSpec.of(Poller.class).named("inbox").build());
     await().atMost(SOON).until(() -> command(node, "events").contains("given up"));
@@ -333,14 +339,15 @@ class JobPauseTest {
   }
 
   private SupervisedBean poller(boolean declared, boolean everyNode) {
-    return new SupervisedBean(
+    return BeanBuilder.from(new SupervisedBean(
             "poller",
             Poller.class,
             1,
             everyNode,
             declared,
-            counting(count -> new Poller(script, count)))
-        .withCrons(cron(Poller.class, "sweep", Duration.ofMillis(20)));
+            counting(count -> new Poller(script, count))))
+        .withCrons(cron(Poller.class, "sweep", Duration.ofMillis(20)))
+        .build();
   }
 
   private void pauseBoth(ClusterSupervisor node, String child) {
@@ -388,15 +395,17 @@ class JobPauseTest {
         Integer.MAX_VALUE,
         Optional.of(type),
         Optional.of(EXPIRY));
-    SupervisedBean report = new SupervisedBean(
-            "report", Report.class, 1, false, false, counting(Report::new))
+    SupervisedBean report = BeanBuilder.from(
+            new SupervisedBean("report", Report.class, 1, false, false, counting(Report::new)))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(onDemand))
-        .withState(
-            StateRules.of(Report.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow())
-        .withCrons(cron(Report.class, "send", DAY));
+        .withState(StateRules.of(Report.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+            .orElseThrow())
+        .withCrons(cron(Report.class, "send", DAY))
+        .build();
     ClusterSupervisor node = new ClusterSupervisor(
         nodes.configuration().with(admin).named("north"),
         List.of(report),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         getClass().getClassLoader());
     nodes.register(node);

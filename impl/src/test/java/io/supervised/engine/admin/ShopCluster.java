@@ -17,6 +17,8 @@ import io.supervised.Receive;
 import io.supervised.Secret;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -186,9 +188,9 @@ final class ShopCluster implements AutoCloseable {
     String name = nodes.options().name();
     DatabaseDiscovery discovery = new DatabaseDiscovery(
         FreeEndpoints.draw(1).get(0),
-        new JdbcNodeTable(() -> database, name),
+        new JdbcNodeTable(() -> database, name, true),
         lease.multipliedBy(3));
-    Store store = DatabaseStore.in(() -> database, name, 16, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> database, name, 16, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, SOON, SOON));
     return start(
         node,
@@ -205,7 +207,14 @@ final class ShopCluster implements AutoCloseable {
         nodes
             .configuration()
             .in(options)
-            .with(new OwnershipOptions(lease, OptionalInt.empty(), true, false, Optional.empty()))
+            .with(new OwnershipOptions(
+                lease,
+                OptionalInt.empty(),
+                true,
+                false,
+                Optional.empty(),
+                OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+                FormatGate.CURRENT))
             .with(admin)
             .named(node),
         beans(Order::new));
@@ -215,22 +224,31 @@ final class ShopCluster implements AutoCloseable {
 
     return new SupervisedBean[] {
       bean("order", order, false),
-      bean(
+      BeanBuilder.from(bean(
               "parcel",
               Parcel.class,
               self -> InstanceFactory.of(() -> new Parcel(self)).create(self),
-              false)
-          .withPolicy(BeanPolicy.DEFAULT.withOnDemand(onDemand("parcel-.+"))),
-      bean("cart", Cart::new, false)
+              false))
+          .withPolicy(BeanPolicy.DEFAULT.withOnDemand(onDemand("parcel-.+")))
+          .build(),
+      BeanBuilder.from(bean("cart", Cart::new, false))
           .withPolicy(BeanPolicy.DEFAULT.withOnDemand(onDemand("cart-.+")))
-          .withCrons(yearly(Cart.class, "remind")),
-      bean("billing", Billing::new, true).withCrons(yearly(Billing.class, "settle"))
+          .withCrons(yearly(Cart.class, "remind"))
+          .build(),
+      BeanBuilder.from(bean("billing", Billing::new, true))
+          .withCrons(yearly(Billing.class, "settle"))
+          .build()
     };
   }
 
   private static OnDemand onDemand(String names) {
     return new OnDemand(
-        Pattern.compile(names), Optional.of(Duration.ofMillis(500)), true, Integer.MAX_VALUE);
+        Pattern.compile(names),
+        Optional.of(Duration.ofMillis(500)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static SupervisedBean bean(String name, Supplier<?> constructor, boolean autoStart) {
@@ -240,8 +258,8 @@ final class ShopCluster implements AutoCloseable {
   private static SupervisedBean bean(
       String name, Class<?> type, InstanceFactory instances, boolean autoStart) {
     SupervisedBean bean = new SupervisedBean(name, type, 1, false, autoStart, instances);
-    return StateRules.of(type, Durability.HANDOFF, Duration.ofHours(1), 0)
-        .map(bean::withState)
+    return StateRules.of(type, Durability.HANDOFF, Duration.ofHours(1), 0, List.of())
+        .map(rules -> BeanBuilder.from(bean).withState(rules).build())
         .orElse(bean);
   }
 

@@ -82,13 +82,20 @@ class StatusTest {
     });
     DatabaseDiscovery discovery = new DatabaseDiscovery(
         FreeEndpoints.draw(1).get(0),
-        new JdbcNodeTable(() -> source, CLUSTER),
+        new JdbcNodeTable(() -> source, CLUSTER, true),
         LEASE.multipliedBy(4));
     return nodes.start(
         nodes
             .configuration()
             .in(new ClusterOptions(CLUSTER, discovery, 16, false, TestTimeouts.START))
-            .with(new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.empty()))
+            .with(new OwnershipOptions(
+                LEASE,
+                OptionalInt.empty(),
+                true,
+                false,
+                Optional.empty(),
+                OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+                FormatGate.CURRENT))
             .with(new AdminOptions(
                 TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false))
             .named("north"),

@@ -20,7 +20,7 @@ import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.CallValues;
 import io.supervised.engine.core.member.NodeId;
@@ -59,9 +59,10 @@ class AdmissionTest {
       CallHeaders.NONE.joining(new JoinedCall(UNIT, false, 1, false, false));
   private static final Codec CODEC = new Codec(
           AllowList.of(List.of(), List.of(Letter.class.getName())),
+          List.of(),
           AdmissionTest.class.getClassLoader(),
           10 * MEMORY,
-          References.NONE)
+          NoReferences.INSTANCE)
       .with(() -> FormatGate.CURRENT, CallValues::new);
 
   private final List<Object> started = new ArrayList<>();

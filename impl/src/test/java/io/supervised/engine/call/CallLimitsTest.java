@@ -15,6 +15,7 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -111,6 +112,7 @@ class CallLimitsTest {
             Configuration.defaults(),
             List.of(SupervisedBean.of(
                 "x", InvalidDeadline.class, InstanceFactory.of(InvalidDeadline::new))),
+            Subscriptions.NONE,
             SupervisorListener.NONE,
             CallLimitsTest.class.getClassLoader()))
         .isInstanceOf(StartupException.class)

@@ -13,6 +13,7 @@ import io.supervised.SerializationException;
 import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.TestNodes;
@@ -57,9 +58,10 @@ class CallsTest {
 
   private ClusterSupervisor start(String name) {
     ClusterSupervisor[] itself = new ClusterSupervisor[1];
-    SupervisedBean cart = SupervisedBean.of(
-            "cart", Cart.class, InstanceFactory.of(() -> new Cart(itself[0])))
-        .withPolicy(TestNodes.NEVER_CRASHES);
+    SupervisedBean cart = BeanBuilder.from(
+            SupervisedBean.of("cart", Cart.class, InstanceFactory.of(() -> new Cart(itself[0]))))
+        .withPolicy(TestNodes.NEVER_CRASHES)
+        .build();
     SupervisedBean peer = SupervisedBean.of(
         "peer", CallbackBean.class, InstanceFactory.of(() -> new CallbackBean(itself[0])));
     CallOptions few = new CallOptions(SOON, 5, 20_000, List.of());

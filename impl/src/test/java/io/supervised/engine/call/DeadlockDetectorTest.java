@@ -14,7 +14,7 @@ import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
@@ -280,9 +280,10 @@ class DeadlockDetectorTest {
           chains,
           new Codec(
               AllowList.of(List.of(Talker.class), List.of()),
+              List.of(),
               Talker.class.getClassLoader(),
               1 << 20,
-              References.NONE),
+              NoReferences.INSTANCE),
           this,
           (millis, what) -> {
             var _ = timer.schedule(what, millis, TimeUnit.MILLISECONDS);

@@ -10,7 +10,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -28,9 +28,10 @@ class DirectCallTest {
     CallSimulation simulation = new CallSimulation(1, CallSimulation.Scenario.ALL_STAY);
     Codec codec = new Codec(
         AllowList.of(List.of(), List.of()),
+        List.of(),
         DirectCallTest.class.getClassLoader(),
         1_000,
-        References.NONE);
+        NoReferences.INSTANCE);
     Method method = DirectCallTest.class.getDeclaredMethod("items");
     CallPlan plan = CallPlan.of(DirectCallTest.class, DirectCallTest.class, method);
     SimulatedNode node = simulation.nodes.get(0);

@@ -9,6 +9,7 @@ import io.supervised.Child;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.testing.RecordingBean;
 import io.supervised.engine.testing.TestNodes;
 import java.util.List;
@@ -44,8 +45,10 @@ class FloodUnderCrashTest {
   @Test
   void calls_run_once_and_in_order_and_only_those_at_the_crashed_node_fail() {
     List<ClusterSupervisor> running = Stream.of("a", "b", "c")
-        .map(
-            name -> nodes.create(name, LONG_DEADLINE, RecordingBean.bean().withInstances(CHILDREN)))
+        .map(name -> nodes.create(
+            name,
+            LONG_DEADLINE,
+            BeanBuilder.from(RecordingBean.bean()).withInstances(CHILDREN).build()))
         .toList();
     running.forEach(ClusterSupervisor::start);
     await().atMost(SOON).until(() -> TestNodes.areSettled(running, names));

@@ -18,7 +18,7 @@ import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.Method;
@@ -40,7 +40,11 @@ class IncomingCallTest {
     Queueing child = new Queueing();
     NodeId self = new NodeId(new UUID(0, 1));
     Codec codec = new Codec(
-        AllowList.of(List.of(), List.of()), getClass().getClassLoader(), 1_000, References.NONE);
+        AllowList.of(List.of(), List.of()),
+        List.of(),
+        getClass().getClassLoader(),
+        1_000,
+        NoReferences.INSTANCE);
     FixedCluster cluster = new FixedCluster(self, List.of(self), Map.of());
     IncomingCalls incoming = new IncomingCalls(new LocalCallContext(
         cluster,

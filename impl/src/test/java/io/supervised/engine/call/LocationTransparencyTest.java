@@ -16,8 +16,10 @@ import io.supervised.SerializationException;
 import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.testing.TwoNodes;
 import io.supervised.engine.testing.TwoNodes.CallRoute;
@@ -53,14 +55,17 @@ class LocationTransparencyTest {
       Set.of(TestAbortedException.class),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   private final TwoNodes nodes = new TwoNodes(
       "alike-test",
       SMALL,
       node -> List.of(
-          TwoNodes.template(Shop.class, InstanceFactory.of(() -> new Shop(node.get())))
-              .withPolicy(SURVIVES_ABORT),
+          BeanBuilder.from(
+                  TwoNodes.template(Shop.class, InstanceFactory.of(() -> new Shop(node.get()))))
+              .withPolicy(SURVIVES_ABORT)
+              .build(),
           TwoNodes.template(SameSignature.class, InstanceFactory.of(SameSignature::new)),
           TwoNodes.template(Looping.class, self -> Looping.create(node.get(), self))));
 

@@ -17,7 +17,7 @@ import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.PlainChildren;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
@@ -64,9 +64,10 @@ class MixedVersionCallTest {
       new CallChains(),
       new Codec(
           AllowList.of(List.of(), List.of()),
+          List.of(),
           MixedVersionCallTest.class.getClassLoader(),
           4 << 20,
-          References.NONE),
+          NoReferences.INSTANCE),
       new Channel(),
       this::later,
       threads,

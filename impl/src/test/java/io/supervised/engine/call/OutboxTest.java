@@ -20,7 +20,7 @@ import io.supervised.engine.call.location.PlainChildren;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
@@ -43,9 +43,10 @@ class OutboxTest {
 
   private static final Codec CODEC = new Codec(
       AllowList.of(List.of(), List.of()),
+      List.of(),
       OutboxTest.class.getClassLoader(),
       1_000,
-      References.NONE);
+      NoReferences.INSTANCE);
 
   private final RecordingTransport transport = new RecordingTransport();
   private final FixedCluster cluster =

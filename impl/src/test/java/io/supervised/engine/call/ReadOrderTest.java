@@ -10,6 +10,7 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.testing.TwoNodes;
@@ -39,11 +40,13 @@ class ReadOrderTest {
   private final TwoNodes two = new TwoNodes(
       "read-order-test",
       LONG_DEADLINE,
-      itself -> List.of(TwoNodes.template(Tally.class, context -> {
+      itself -> List.of(BeanBuilder.from(TwoNodes.template(Tally.class, context -> {
             running = (LiveChild) context;
             return InstanceFactory.of(() -> new Tally(gate)).create(context);
-          })
-          .withState(StateRules.of(Tally.class, Durability.EACH_CALL, SOON, 0).orElseThrow())));
+          }))
+          .withState(StateRules.of(Tally.class, Durability.EACH_CALL, SOON, 0, List.of())
+              .orElseThrow())
+          .build()));
 
   ReadOrderTest() {
     two.startChild(Tally.class, "tally");

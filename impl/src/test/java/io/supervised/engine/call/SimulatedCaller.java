@@ -10,7 +10,7 @@ import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.location.PlainChildren;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
@@ -33,7 +33,11 @@ final class SimulatedCaller {
   private static final NodeId HOST = new NodeId(new UUID(0, 2));
   private static final Method WRITE = Diary.class.getMethods()[0];
   private static final Codec CODEC = new Codec(
-      AllowList.of(List.of(), List.of()), Diary.class.getClassLoader(), 1_000, References.NONE);
+      AllowList.of(List.of(), List.of()),
+      List.of(),
+      Diary.class.getClassLoader(),
+      1_000,
+      NoReferences.INSTANCE);
 
   /** Receives the frames for the other node. */
   Consumer<CallFrame> host = frame -> {};

@@ -6,7 +6,7 @@ import io.supervised.engine.call.location.PlainLocations;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
@@ -63,9 +63,10 @@ final class SimulatedNode implements PlainLocations, FrameChannel {
         new CallChains(),
         new Codec(
             AllowList.of(List.of(CallSimulation.Diary.class), List.of()),
+            List.of(),
             CallSimulation.class.getClassLoader(),
             OPTIONS.maxBytes(),
-            References.NONE),
+            NoReferences.INSTANCE),
         this,
         (millis, task) -> simulation.after(millis * 1_000_000L, () -> whenAlive(task)),
         Runnable::run,

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.feature.watch.StateVersion;
@@ -48,7 +48,11 @@ class WatchPublisherTest {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicLong count = new AtomicLong();
   private final Codec codec = new Codec(
-      AllowList.of(List.of(), List.of()), getClass().getClassLoader(), 1 << 20, References.NONE);
+      AllowList.of(List.of(), List.of()),
+      List.of(),
+      getClass().getClassLoader(),
+      1 << 20,
+      NoReferences.INSTANCE);
 
   @AfterEach
   void stopThreads() {

@@ -2,8 +2,10 @@ package io.supervised.engine.child;
 
 import io.supervised.ChildContext;
 import io.supervised.Run;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.TestNodes;
@@ -15,13 +17,13 @@ import java.util.concurrent.CountDownLatch;
 /** A bean whose children exit or fail on request. */
 class FailingBean {
 
-  static final SupervisedBean BEAN = new SupervisedBean(
+  static final SupervisedBean BEAN = BeanBuilder.from(new SupervisedBean(
           "patient",
           FailingBean.class,
           1,
           false,
           false,
-          self -> InstanceFactory.of(() -> new FailingBean(self)).create(self))
+          self -> InstanceFactory.of(() -> new FailingBean(self)).create(self)))
       .withPolicy(new BeanPolicy(
           BeanPolicy.DEFAULT.restart(),
           TestNodes.THREE_RESTARTS.limit(),
@@ -29,7 +31,9 @@ class FailingBean {
           Set.of(IllegalArgumentException.class),
           Optional.empty(),
           RebalanceRule.WHEN_IDLE,
-          Optional.empty()));
+          Optional.empty(),
+          NodeLabels.NONE))
+      .build();
 
   /** Names of children whose next construction fails. */
   private static final Set<String> FAILING_STARTS = ConcurrentHashMap.newKeySet();

@@ -17,6 +17,8 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.StartResult.Started;
 import io.supervised.Supervised;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ThreadKind;
@@ -59,14 +61,15 @@ class FailureIsolationTest {
   private final Child<Faulty> healthy = child("well");
 
   private ClusterSupervisor start() {
-    SupervisedBean bean = new SupervisedBean(
+    SupervisedBean bean = BeanBuilder.from(new SupervisedBean(
             "sick",
             Faulty.class,
             1,
             false,
             false,
-            self -> InstanceFactory.of(() -> new Faulty(self)).create(self))
-        .withPolicy(TestNodes.THREE_RESTARTS);
+            self -> InstanceFactory.of(() -> new Faulty(self)).create(self)))
+        .withPolicy(TestNodes.THREE_RESTARTS)
+        .build();
     StuckCallLimits shortLimits = new StuckCallLimits(
         Optional.of(Duration.ofMillis(300)), Optional.of(Duration.ofMillis(600)));
     ClusterSupervisor made = new ClusterSupervisor(
@@ -83,6 +86,7 @@ class FailureIsolationTest {
                 SupervisionOptions.DEFAULT_MEMORY_LIMIT))
             .named("a"),
         List.of(bean),
+        Subscriptions.NONE,
         recorder,
         FailureIsolationTest.class.getClassLoader());
     nodes.register(made);

@@ -4,6 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 
 import io.supervised.ChildContext;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -45,6 +46,7 @@ class HeapBomb {
     ClusterSupervisor node = new ClusterSupervisor(
         TestNodes.configuration(options).named(name),
         List.of(BEAN),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         HeapBomb.class.getClassLoader());
     node.start();

@@ -11,6 +11,7 @@ import io.supervised.ChildSpec;
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -37,11 +38,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApplicationGridTest {
 
   private static final int PORT = TestPorts.draw();
-  private static final SupervisedBean NAMED = SupervisedBean.of(
+  private static final SupervisedBean NAMED = BeanBuilder.from(SupervisedBean.of(
           "named",
           Named.class,
-          self -> InstanceFactory.of(() -> new Named(self)).create(self))
-      .withInstances(12);
+          self -> InstanceFactory.of(() -> new Named(self)).create(self)))
+      .withInstances(12)
+      .build();
 
   private final TestNodes nodes = new TestNodes("given-test");
   private final List<ApplicationGrid> grids = new ArrayList<>(ApplicationGrid.clusterOf(PORT, 2));

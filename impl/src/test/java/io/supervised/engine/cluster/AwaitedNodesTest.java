@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -119,6 +120,7 @@ class AwaitedNodesTest {
             .with(admin)
             .named(number == 0 ? "first" : "second"),
         List.of(),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         AwaitedNodesTest.class.getClassLoader());
   }

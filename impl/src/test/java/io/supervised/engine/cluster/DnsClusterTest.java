@@ -9,6 +9,7 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.peer.DnsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.TestSecrets;
@@ -89,7 +90,11 @@ class DnsClusterTest {
             FormatGate.CURRENT))
         .named("pod-" + number);
     ClusterSupervisor node = new ClusterSupervisor(
-        configuration, List.of(), SupervisorListener.NONE, DnsClusterTest.class.getClassLoader());
+        configuration,
+        List.of(),
+        Subscriptions.NONE,
+        SupervisorListener.NONE,
+        DnsClusterTest.class.getClassLoader());
     nodes.add(node);
     return node;
   }

@@ -130,7 +130,7 @@ class ElasticMembershipTest {
 
   private ClusterSupervisor registering(int number, Duration timeout) {
     Discovery discovery = new DatabaseDiscovery(
-        places.get(number), new JdbcNodeTable(this::source, CLUSTER), Duration.ofMinutes(10));
+        places.get(number), new JdbcNodeTable(this::source, CLUSTER, true), Duration.ofMinutes(10));
     return start(number, new ClusterOptions(CLUSTER, discovery, 16, true, timeout));
   }
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Durability;
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -142,13 +143,13 @@ class SharedDatabaseTest {
     ClusterOptions options = nodes.options();
     return nodes
         .configuration()
-        .in(options.with(
-            DatabaseStore.in(database::source, CLUSTER, options.segments(), Clock.systemUTC())));
+        .in(options.with(DatabaseStore.in(
+            database::source, CLUSTER, options.segments(), Clock.systemUTC(), true)));
   }
 
   private Configuration registering(NodePorts place, TestDatabase database) {
     DatabaseDiscovery discovery = new DatabaseDiscovery(
-        place, new JdbcNodeTable(database::source, CLUSTER), Duration.ofMinutes(10));
+        place, new JdbcNodeTable(database::source, CLUSTER, true), Duration.ofMinutes(10));
     return nodes
         .configuration()
         .in(new ClusterOptions(CLUSTER, discovery, 16, true, TestTimeouts.START)
@@ -163,7 +164,9 @@ class SharedDatabaseTest {
             OptionalInt.empty(),
             true,
             false,
-            Optional.of(new JdbcTieBreaker(database::source, CLUSTER, TestTimeouts.SOON))));
+            Optional.of(new JdbcTieBreaker(database::source, CLUSTER, TestTimeouts.SOON, true)),
+            OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+            FormatGate.CURRENT));
   }
 
   private ClusterSupervisor start(String name, Configuration configuration) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.testing.ForkLock;
@@ -58,6 +59,7 @@ class SystemLocaleTest {
                   "language-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START))
               .named(name),
           List.of(),
+          Subscriptions.NONE,
           SupervisorListener.NONE,
           TwoNodes.class.getClassLoader());
       node.start();

@@ -93,7 +93,7 @@ class WriteThroughStoreTest {
 
   private TestGrid start() throws Exception {
     Store store =
-        DatabaseStore.in(database::source, "grid-test", TestGrid.SEGMENTS, Clock.systemUTC());
+        DatabaseStore.in(database::source, "grid-test", TestGrid.SEGMENTS, Clock.systemUTC(), true);
     stores.add(store);
     var _ = store.open("node-" + grids.size());
     store.start(action -> {}, key -> null);

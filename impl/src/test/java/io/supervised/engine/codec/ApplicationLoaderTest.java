@@ -50,9 +50,10 @@ class ApplicationLoaderTest {
     Class<?> order = loader.loadClass(Order.class.getName());
     Codec codec = new Codec(
         AllowList.of(List.of(), List.of("io.supervised.engine.codec.*")),
+        List.of(),
         loader,
         10_000,
-        References.NONE);
+        NoReferences.INSTANCE);
     Order original = new Order(Optional.of(new Line[] {new Line()}), int.class);
     byte[] frame = Codecs.open().encode(new Object[] {original}, "argument");
 

@@ -25,20 +25,30 @@ public final class Codecs {
   /** A codec that allows only JDK classes and these patterns. */
   static Codec allowing(String... patterns) {
     return new Codec(
-        AllowList.of(List.of(), List.of(patterns)), LOADER, MAX_BYTES, References.NONE);
+        AllowList.of(List.of(), List.of(patterns)),
+        List.of(),
+        LOADER,
+        MAX_BYTES,
+        NoReferences.INSTANCE);
   }
 
   /** A codec that allows the classes that a bean's signatures reach. */
   public static Codec serving(Class<?> bean) {
-    return new Codec(AllowList.of(List.of(bean), List.of()), LOADER, MAX_BYTES, References.NONE);
+    return new Codec(
+        AllowList.of(List.of(bean), List.of()),
+        List.of(),
+        LOADER,
+        MAX_BYTES,
+        NoReferences.INSTANCE);
   }
 
   static Codec limitedTo(int maxBytes) {
     return new Codec(
         AllowList.of(List.of(), List.of("io.supervised.engine.codec.*")),
+        List.of(),
         LOADER,
         maxBytes,
-        References.NONE);
+        NoReferences.INSTANCE);
   }
 
   @SuppressWarnings(

@@ -9,6 +9,7 @@ import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -127,6 +128,7 @@ class JvmSerialFilterTest {
                   "forbidding-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START))
               .named(name),
           List.of(new SupervisedBean("shop", Shop.class, 1, false, false, factory)),
+          Subscriptions.NONE,
           SupervisorListener.NONE,
           TwoNodes.class.getClassLoader());
       node.start();

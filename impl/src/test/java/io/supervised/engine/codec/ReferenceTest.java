@@ -29,7 +29,11 @@ class ReferenceTest {
   };
 
   private final Codec codec = new Codec(
-      AllowList.of(List.of(), List.of()), ReferenceTest.class.getClassLoader(), 10_000, HANDLES);
+      AllowList.of(List.of(), List.of()),
+      List.of(),
+      ReferenceTest.class.getClassLoader(),
+      10_000,
+      HANDLES);
 
   @Test
   void a_child_reference_is_serialized_as_the_name_of_the_child() {

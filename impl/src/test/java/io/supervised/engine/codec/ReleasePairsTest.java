@@ -263,9 +263,10 @@ class ReleasePairsTest {
       this.bean = bean;
       this.codec = new Codec(
               AllowList.of(List.of(bean), List.of()),
+              List.of(),
               bean.getClassLoader(),
               1 << 20,
-              References.NONE)
+              NoReferences.INSTANCE)
           .with(() -> FormatGate.CURRENT, CallValues::new);
       this.values = new StoredValues(bean, codec);
       codec.carried().enable(() -> true, losses::add);

@@ -92,7 +92,9 @@ class RegistryCatchUpTest {
         .installing(new EpochRecord(
             base.epoch(),
             Map.of(alone.id(), requireNonNull(base.enrolled().get(alone.id()))),
-            Map.of(process(IN_SYNC).id(), World.address(IN_SYNC))))
+            Map.of(process(IN_SYNC).id(), World.address(IN_SYNC)),
+            List.of(),
+            Epoch.NONE))
         .withCopyVerifiedUpTo(base.epoch());
     assertThat(waiting.awaitedGhosts()).containsExactly(World.address(IN_SYNC));
     assertThat(RegistryCatchUp.onLossAccepted(waiting).state().isInSync()).isTrue();

@@ -93,7 +93,8 @@ class SchemaTest {
 
   @Test
   void a_table_without_its_primary_key_is_found() throws Exception {
-    assertThat(new JdbcDatabase(DatabaseRole.DISCOVERY, database::source).tablesWithoutKey(SOON))
+    assertThat(
+            new JdbcDatabase(DatabaseRole.DISCOVERY, database::source, true).tablesWithoutKey(SOON))
         .isEmpty();
     check(database.source());
     assertThatMissingKeyIsFound(database.source(), "PRIMARY KEY");
@@ -177,7 +178,7 @@ class SchemaTest {
       derby.execute("CREATE TABLE supervised_entry (id VARCHAR(64) NOT NULL PRIMARY KEY,"
           + " cluster_name VARCHAR(200), newness VARCHAR(200), content BLOB(1M), status INTEGER)");
 
-      SchemaCheck.run(List.of(new JdbcDatabase(DatabaseRole.STORE, derby::source)), "schema");
+      SchemaCheck.run(List.of(new JdbcDatabase(DatabaseRole.STORE, derby::source, true)), "schema");
       EntryIndexes.addColumns(connection);
 
       assertThat(EntryIndexes.hasColumns(connection)).isTrue();
@@ -236,7 +237,7 @@ class SchemaTest {
 
   private static List<SharedDatabase> inAllRoles(DataSource source) {
     return Stream.of(DatabaseRole.values())
-        .<SharedDatabase>map(role -> new JdbcDatabase(role, () -> source))
+        .<SharedDatabase>map(role -> new JdbcDatabase(role, () -> source, true))
         .toList();
   }
 

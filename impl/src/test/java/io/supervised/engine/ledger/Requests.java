@@ -2,7 +2,7 @@ package io.supervised.engine.ledger;
 
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import java.io.Serializable;
 import java.lang.reflect.Method;
@@ -163,9 +163,10 @@ public class Requests {
   public static Codec codec(Class<?>... beans) {
     return new Codec(
         AllowList.of(List.of(beans), List.of()),
+        List.of(),
         Requests.class.getClassLoader(),
         1 << 20,
-        References.NONE);
+        NoReferences.INSTANCE);
   }
 
   public static Method method(Class<?> bean, String name, Class<?>... parameters) {

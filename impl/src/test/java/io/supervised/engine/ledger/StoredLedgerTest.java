@@ -22,7 +22,7 @@ import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -90,7 +90,11 @@ class StoredLedgerTest {
 
   private static Codec codec(Class<?> bean) {
     return new Codec(
-        AllowList.of(List.of(bean), List.of()), bean.getClassLoader(), 1 << 20, References.NONE);
+        AllowList.of(List.of(bean), List.of()),
+        List.of(),
+        bean.getClassLoader(),
+        1 << 20,
+        NoReferences.INSTANCE);
   }
 
   private long fingerprint(Object... arguments) {

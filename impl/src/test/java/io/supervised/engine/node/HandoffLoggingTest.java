@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.Lamp;
@@ -21,8 +22,10 @@ class HandoffLoggingTest {
 
   private static final String GAINED = "SUPV00064";
   private static final String LOST = "SUPV00065";
-  private static final SupervisedBean LAMPS =
-      SupervisedBean.of("lamp", Lamp.class, InstanceFactory.of(Lamp::new)).withInstances(40);
+  private static final SupervisedBean LAMPS = BeanBuilder.from(
+          SupervisedBean.of("lamp", Lamp.class, InstanceFactory.of(Lamp::new)))
+      .withInstances(40)
+      .build();
 
   private final LogCapture log = new LogCapture();
   private final TestNodes nodes = new TestNodes("handover-log");

@@ -6,7 +6,7 @@ import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -37,7 +37,7 @@ class NodePlanTest {
         List.of(SupervisedBean.of("bean", bean, InstanceFactory.of(Object::new))),
         SupervisorListener.NONE,
         ofThreads,
-        References.NONE,
+        NoReferences.INSTANCE,
         Subscriptions.NONE,
         new CarriedFields());
   }

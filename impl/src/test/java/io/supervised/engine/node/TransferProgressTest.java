@@ -9,7 +9,7 @@ import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.Cluster;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.testing.Lamp;
@@ -41,7 +41,7 @@ class TransferProgressTest {
           List.of(LAMP),
           SupervisorListener.NONE,
           getClass().getClassLoader(),
-          References.NONE,
+          NoReferences.INSTANCE,
           Subscriptions.NONE,
           new CarriedFields()));
       try {

@@ -9,12 +9,15 @@ import io.supervised.RestartLimit;
 import io.supervised.Strategy;
 import io.supervised.Supervised;
 import io.supervised.Token;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.Policies;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.group.ChildGroups;
@@ -73,11 +76,12 @@ final class GroupSimulation {
   }
 
   private SupervisedBean bean(int number) {
-    return SupervisedBean.of("c" + number, Object.class, context -> {
+    return BeanBuilder.from(SupervisedBean.of("c" + number, Object.class, context -> {
           throw new AssertionError("nothing is created");
-        })
+        }))
         .withPolicy(Policies.withGroupPosition(
-            BeanPolicy.DEFAULT, new GroupPosition("g", strategy, number)));
+            BeanPolicy.DEFAULT, new GroupPosition("g", strategy, number)))
+        .build();
   }
 
   private SimulatedGroupNode newIncarnation(String name) {
@@ -181,7 +185,11 @@ final class GroupSimulation {
     if (token.equals(running.get(child))) {
       trace.add("end " + child);
       running.remove(child);
-      requireNonNull(holders.get(child)).ended(child, token, new ActivationOutcome(exit, 5, null));
+      requireNonNull(holders.get(child))
+          .ended(
+              child,
+              token,
+              new ActivationOutcome(exit, 5, null, PendingWork.NONE, KeptSchedule.NONE));
     }
   }
 

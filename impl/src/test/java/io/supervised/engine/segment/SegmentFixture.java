@@ -4,9 +4,11 @@ import io.supervised.ClusterNode;
 import io.supervised.Restart;
 import io.supervised.StopReason;
 import io.supervised.Token;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
@@ -253,7 +255,10 @@ public final class SegmentFixture implements PlainSegmentServices {
 
   void exits(String child, ExitReason exit) {
     Throwable cause = exit.isCrash() ? new IllegalStateException("sick") : null;
-    segment.ended(child, tokenOf(child), new ActivationOutcome(exit, 5, cause));
+    segment.ended(
+        child,
+        tokenOf(child),
+        new ActivationOutcome(exit, 5, cause, PendingWork.NONE, KeptSchedule.NONE));
   }
 
   void stops(String child) {
@@ -308,7 +313,10 @@ public final class SegmentFixture implements PlainSegmentServices {
   public void stop(String child, Token token, StopReason reason) {
     trace.add("stop " + child);
     if (!slowToStop) {
-      segment.ended(child, token, new ActivationOutcome(ExitReason.ASKED, 5, null));
+      segment.ended(
+          child,
+          token,
+          new ActivationOutcome(ExitReason.ASKED, 5, null, PendingWork.NONE, KeptSchedule.NONE));
     }
   }
 

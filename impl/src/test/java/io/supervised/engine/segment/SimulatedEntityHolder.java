@@ -8,8 +8,10 @@ import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.StopReason;
 import io.supervised.Token;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
@@ -161,7 +163,12 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
     supervisor.ended(
         CHILD,
         entity.request.token(),
-        new ActivationOutcome(entity.stopping ? ExitReason.ASKED : exit, 0, null));
+        new ActivationOutcome(
+            entity.stopping ? ExitReason.ASKED : exit,
+            0,
+            null,
+            PendingWork.NONE,
+            KeptSchedule.NONE));
   }
 
   @Override

@@ -6,9 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.supervised.ClusterNode;
 import io.supervised.StopReason;
 import io.supervised.Token;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
@@ -134,7 +136,8 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   }
 
   void ended(Token token, ExitReason exit) {
-    supervisor.ended(CHILD, token, new ActivationOutcome(exit, 5, null));
+    supervisor.ended(
+        CHILD, token, new ActivationOutcome(exit, 5, null, PendingWork.NONE, KeptSchedule.NONE));
   }
 
   /** Executes a command, which is unsettled if the holder dies before it replies. */

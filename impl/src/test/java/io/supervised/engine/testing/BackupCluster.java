@@ -9,6 +9,7 @@ import io.supervised.Keep;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
@@ -22,6 +23,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -74,7 +76,12 @@ public final class BackupCluster implements AutoCloseable {
 
   public ClusterSupervisor start(String node, UnaryOperator<ClusterOptions> options) {
     OnDemand carts = new OnDemand(
-        Pattern.compile("cart-.+"), Optional.of(Duration.ofMillis(200)), true, Integer.MAX_VALUE);
+        Pattern.compile("cart-.+"),
+        Optional.of(Duration.ofMillis(200)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.empty(),
+        Optional.empty());
     return nodes.start(
         nodes
             .configuration()
@@ -85,14 +92,17 @@ public final class BackupCluster implements AutoCloseable {
             new SupervisedBean(
                 "account", Account.class, 1, false, false, InstanceFactory.of(Account::new)),
             Durability.EACH_CALL),
-        kept(
+        BeanBuilder.from(kept(
                 new SupervisedBean(
                     "cart", Cart.class, 1, false, false, InstanceFactory.of(Cart::new)),
-                Durability.HANDOFF)
-            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(carts)),
+                Durability.HANDOFF))
+            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(carts))
+            .build(),
         kept(
-            SupervisedBean.of("total", Total.class, InstanceFactory.of(Total::new))
-                .withInstances(3),
+            BeanBuilder.from(
+                    SupervisedBean.of("total", Total.class, InstanceFactory.of(Total::new)))
+                .withInstances(3)
+                .build(),
             Durability.HANDOFF),
         kept(
             new SupervisedBean("gauge", Gauge.class, 1, true, true, InstanceFactory.of(Gauge::new)),
@@ -100,8 +110,10 @@ public final class BackupCluster implements AutoCloseable {
   }
 
   private static SupervisedBean kept(SupervisedBean bean, Durability durability) {
-    return bean.withState(
-        StateRules.of(bean.type(), durability, Duration.ofHours(1), 0).orElseThrow());
+    return BeanBuilder.from(bean)
+        .withState(StateRules.of(bean.type(), durability, Duration.ofHours(1), 0, List.of())
+            .orElseThrow())
+        .build();
   }
 
   public static ChildSpec.Builder<Account> account(String name) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.testing;
 
 import io.supervised.ChildContext;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import java.util.List;
@@ -25,7 +26,9 @@ public class RecordingBean {
   public static SupervisedBean bean() {
     InstanceFactory factory =
         self -> InstanceFactory.of(() -> new RecordingBean(self)).create(self);
-    return SupervisedBean.of("scribe", RecordingBean.class, factory).withInstances(CHILDREN);
+    return BeanBuilder.from(SupervisedBean.of("scribe", RecordingBean.class, factory))
+        .withInstances(CHILDREN)
+        .build();
   }
 
   /** The names of all children. */

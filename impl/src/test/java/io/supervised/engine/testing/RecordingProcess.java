@@ -4,6 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 
 import io.supervised.ChildContext;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -38,6 +40,7 @@ public final class RecordingProcess {
     ClusterSupervisor node = new ClusterSupervisor(
         configuration(name, port),
         beans(folder.resolve(name + ".ran")),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         RecordingProcess.class.getClassLoader());
     node.start();
@@ -58,7 +61,9 @@ public final class RecordingProcess {
   private static List<SupervisedBean> beans(Path file) {
     InstanceFactory factory =
         self -> InstanceFactory.of(() -> new Ledger(self, file)).create(self);
-    return List.of(SupervisedBean.of("ledger", Ledger.class, factory).withInstances(LEDGERS));
+    return List.of(BeanBuilder.from(SupervisedBean.of("ledger", Ledger.class, factory))
+        .withInstances(LEDGERS)
+        .build());
   }
 
   /** The names of the children that start by themselves. */

@@ -6,12 +6,14 @@ import io.supervised.Durability;
 import io.supervised.ReadOnly;
 import io.supervised.Stateful;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -21,12 +23,24 @@ public class StoredCounter implements Stateful<Integer> {
   private int count;
 
   public static SupervisedBean bean(Durability durability) {
-    return new SupervisedBean(
-            "counter", StoredCounter.class, 1, false, false, InstanceFactory.of(StoredCounter::new))
-        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
-            new OnDemand(Pattern.compile("c-.*"), Optional.empty(), false, Integer.MAX_VALUE)))
-        .withState(StateRules.of(StoredCounter.class, durability, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+    return BeanBuilder.from(new SupervisedBean(
+            "counter",
+            StoredCounter.class,
+            1,
+            false,
+            false,
+            InstanceFactory.of(StoredCounter::new)))
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
+            Pattern.compile("c-.*"),
+            Optional.empty(),
+            false,
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            Optional.empty())))
+        .withState(
+            StateRules.of(StoredCounter.class, durability, Duration.ofSeconds(1), 0, List.of())
+                .orElseThrow())
+        .build();
   }
 
   public static int add(ClusterSupervisor node, String child, int amount) {

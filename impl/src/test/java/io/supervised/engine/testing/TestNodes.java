@@ -9,7 +9,9 @@ import io.supervised.RestartLimit;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -22,6 +24,7 @@ import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.Configurations;
 import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import java.time.Duration;
@@ -47,7 +50,8 @@ public final class TestNodes implements AutoCloseable {
       Set.of(),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   /** A policy that treats every exception as an application exception. */
   public static final BeanPolicy NEVER_CRASHES = new BeanPolicy(
@@ -57,7 +61,8 @@ public final class TestNodes implements AutoCloseable {
       Set.of(Throwable.class),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   private static final int NAMES_IN_ALL_SEGMENTS = 1_000;
 
@@ -89,7 +94,8 @@ public final class TestNodes implements AutoCloseable {
 
   static ClusterSupervisor node(
       Configuration configuration, List<SupervisedBean> beans, SupervisorListener listener) {
-    return new ClusterSupervisor(configuration, beans, listener, TestNodes.class.getClassLoader());
+    return new ClusterSupervisor(
+        configuration, beans, Subscriptions.NONE, listener, TestNodes.class.getClassLoader());
   }
 
   /** Registers a node to be closed with the others. */
@@ -115,17 +121,17 @@ public final class TestNodes implements AutoCloseable {
   }
 
   public ClusterSupervisor start(String name, PlacementOptions placement, SupervisedBean... beans) {
-    return start(configuration(options).with(placement).named(name), beans);
+    return start(Configurations.with(configuration(options), placement).named(name), beans);
   }
 
   public ClusterSupervisor start(String name, RebalanceOptions rebalance, SupervisedBean... beans) {
-    return start(configuration(options).with(rebalance).named(name), beans);
+    return start(Configurations.with(configuration(options), rebalance).named(name), beans);
   }
 
   /** Starts a node with named supervisors, each with its own deadline or the default. */
   public ClusterSupervisor start(
       String name, Map<String, Optional<Duration>> supervisors, SupervisedBean... beans) {
-    return start(configuration(options).with(supervisors).named(name), beans);
+    return start(Configurations.with(configuration(options), supervisors).named(name), beans);
   }
 
   public ClusterSupervisor start(Configuration configuration, SupervisedBean... beans) {

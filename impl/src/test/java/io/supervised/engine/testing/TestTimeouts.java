@@ -1,5 +1,6 @@
 package io.supervised.engine.testing;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.launcher.TimeFactor;
@@ -28,8 +29,14 @@ public final class TestTimeouts {
   public static final Duration LEASE = TimeFactor.seconds(10);
 
   /** The default ownership options with that lease. */
-  public static final OwnershipOptions LONG_LEASE =
-      new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.empty());
+  public static final OwnershipOptions LONG_LEASE = new OwnershipOptions(
+      LEASE,
+      OptionalInt.empty(),
+      true,
+      false,
+      Optional.empty(),
+      OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+      FormatGate.CURRENT);
 
   static {
     // test classes run in parallel: an uncaught exception in one must not fail a wait in another

@@ -9,10 +9,12 @@ import io.supervised.ChildSpec;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.Configurations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,11 +52,9 @@ public final class TwoNodes implements AutoCloseable {
       Function<Supplier<ClusterSupervisor>, List<SupervisedBean>> beans) {
     ClusterSupervisor[] itself = new ClusterSupervisor[1];
     itself[0] = TestNodes.node(
-        Configuration.defaults()
-            .with(LONG_LEASE)
-            .in(nodes.options())
-            .with(calls)
-            .with(Map.of("orders", Optional.of(Duration.ofSeconds(3))))
+        Configurations.with(
+                Configuration.defaults().with(LONG_LEASE).in(nodes.options()).with(calls),
+                Map.of("orders", Optional.of(Duration.ofSeconds(3))))
             .named(name),
         beans.apply(() -> itself[0]),
         SupervisorListener.NONE);
@@ -65,8 +65,10 @@ public final class TwoNodes implements AutoCloseable {
 
   /** A bean whose children are started by {@link #startChild}. */
   public static SupervisedBean template(Class<?> type, InstanceFactory factory) {
-    return new SupervisedBean(type.getSimpleName(), type, 1, false, false, factory)
-        .withPolicy(TestNodes.NEVER_CRASHES);
+    return BeanBuilder.from(
+            new SupervisedBean(type.getSimpleName(), type, 1, false, false, factory))
+        .withPolicy(TestNodes.NEVER_CRASHES)
+        .build();
   }
 
   /** Starts a child on the host, and waits until both nodes know that it runs. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares stubs by the name of their child. A stub that does not stand for one child equals only itself. */
 public final class StubEquality {
 
-  private static final ThreadLocal<@Nullable Boolean> BY_IDENTITY = new ThreadLocal<>();
+  private static final ScopedValue<Boolean> BY_IDENTITY = ScopedValue.newInstance();
 
   private StubEquality() {}
 
@@ -15,13 +15,7 @@ public final class StubEquality {
    * that way, so a set or map that it has stored can hold a child twice.
    */
   public static <T> T byIdentity(Supplier<T> action) {
-    Boolean before = BY_IDENTITY.get();
-    BY_IDENTITY.set(true);
-    try {
-      return action.get();
-    } finally {
-      BY_IDENTITY.set(before);
-    }
+    return ScopedValue.where(BY_IDENTITY, true).call(action::get);
   }
 
   @SuppressWarnings("ReferenceEquality")
@@ -32,7 +26,7 @@ public final class StubEquality {
       return false; // also for a client proxy of Quarkus, which does not forward equals
     }
     StubHandler handler = StubClass.handlerOf(other);
-    return handler != null && child.equals(handler.child()) && BY_IDENTITY.get() == null;
+    return handler != null && child.equals(handler.child()) && !BY_IDENTITY.isBound();
   }
 
   static int hash(Object stub, @Nullable String child) {

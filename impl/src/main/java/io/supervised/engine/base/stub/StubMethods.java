@@ -3,7 +3,6 @@ package io.supervised.engine.base.stub;
 import static java.util.Comparator.comparing;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import java.io.ObjectOutputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;

@@ -1,7 +1,6 @@
 package io.supervised.engine.base.stub;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.base.thread.Futures;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

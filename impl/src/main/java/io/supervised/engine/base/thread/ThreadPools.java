@@ -1,11 +1,15 @@
 package io.supervised.engine.base.thread;
 
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
 
 /** The kinds of pool that {@link java.util.concurrent.Executors} lacks. */
 public final class ThreadPools {
@@ -14,6 +18,24 @@ public final class ThreadPools {
   private static final long BURST_IDLE_MILLIS = 1_500;
 
   private ThreadPools() {}
+
+  /** Submits a task that is pointless once the pool has shut down, and is then dropped. */
+  public static void offer(Executor pool, Runnable task) {
+    try {
+      pool.execute(task);
+    } catch (RejectedExecutionException ended) {
+      Logger.getLogger(ThreadPools.class).trace("a task was dropped", ended);
+    }
+  }
+
+  /** As {@link #offer(Executor, Runnable)}, for a task that runs after a delay. */
+  public static void offer(ScheduledExecutorService timer, Runnable task, long millis) {
+    offer(
+        due -> {
+          var _ = timer.schedule(due, millis, TimeUnit.MILLISECONDS);
+        },
+        task);
+  }
 
   /** Gives each task a thread at once, and refuses it beyond the limit. Idle threads end. */
   public static ThreadPoolExecutor growing(int max, long idleMillis, ThreadFactory threads) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.call.broadcast;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.commit.HeldEvents;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -84,13 +85,11 @@ final class EventQueue {
 
   /** Waits for the consumer until a time of {@link System#nanoTime}, and discards the events that remain; returns their number. */
   synchronized int finish(long deadline) {
-    try {
+    Waits.untilInterrupted(() -> {
       while (draining && deadline - System.nanoTime() > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
       }
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-    }
+    });
     int remaining = entries.size();
     entries.clear();
     bytes = 0;

@@ -18,15 +18,12 @@ public record ActivationOutcome(
     @Nullable Throwable cause,
     PendingWork work,
     KeptSchedule schedule) {
-  public ActivationOutcome(ExitReason exit, long activeMillis, @Nullable Throwable cause) {
-    this(exit, activeMillis, cause, PendingWork.NONE, KeptSchedule.NONE);
-  }
-
   /** The value of {@code activeMillis} for an activation that never became active. */
   public static final long NEVER_ACTIVE = -1;
 
   /** The ending of an activation whose start was not attempted. */
   public static ActivationOutcome notTried() {
-    return new ActivationOutcome(ExitReason.NOT_TRIED, NEVER_ACTIVE, null);
+    return new ActivationOutcome(
+        ExitReason.NOT_TRIED, NEVER_ACTIVE, null, PendingWork.NONE, KeptSchedule.NONE);
   }
 }

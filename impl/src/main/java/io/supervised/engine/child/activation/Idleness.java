@@ -7,15 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Tells whether an activation is in use, and so whether it may be passivated. Thread-safe. */
-public final class Idleness {
-
-  private final LiveChild child;
-  private final ChildHost host;
-
-  Idleness(LiveChild child, ChildHost host) {
-    this.child = child;
-    this.host = host;
-  }
+public record Idleness(LiveChild child, ChildHost host) {
 
   /** Whether it is running and has reached the idle limit of its bean. */
   public boolean isIdleTimeoutReached() {

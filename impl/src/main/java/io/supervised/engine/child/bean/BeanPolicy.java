@@ -36,7 +36,8 @@ public record BeanPolicy(
       Set.of(),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   /** Standard interceptors reject calls with these exceptions. They are matched by name, because their APIs are optional. */
   private static final Set<String> REJECTIONS = Set.of(
@@ -47,26 +48,6 @@ public record BeanPolicy(
 
   public BeanPolicy {
     keepOn = Set.copyOf(keepOn);
-  }
-
-  /** Creates a policy for children that run on any node. */
-  public BeanPolicy(
-      Restart restart,
-      RestartLimit limit,
-      Optional<Duration> shutdownTimeout,
-      Set<Class<? extends Throwable>> keepOn,
-      Optional<GroupPosition> groupPosition,
-      RebalanceRule rebalance,
-      Optional<OnDemand> onDemand) {
-    this(
-        restart,
-        limit,
-        shutdownTimeout,
-        keepOn,
-        groupPosition,
-        rebalance,
-        onDemand,
-        NodeLabels.NONE);
   }
 
   /** Returns a copy for children that start on demand. */

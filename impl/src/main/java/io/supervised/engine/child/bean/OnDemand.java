@@ -23,12 +23,6 @@ public record OnDemand(
     Optional<Duration> expiry) {
   public static final Duration MAX_EXPIRY = Duration.ofDays(3_650);
 
-  /** Creates settings for children that are not entities. */
-  public OnDemand(
-      Pattern names, Optional<Duration> idleTimeout, boolean passivates, int maxActive) {
-    this(names, idleTimeout, passivates, maxActive, Optional.empty(), Optional.empty());
-  }
-
   /** How long a child may be idle before it is deleted, whether or not it is passivated first; empty for no limit. */
   public Optional<Duration> deletionAfter() {
     return passivates ? expiry : idleTimeout;

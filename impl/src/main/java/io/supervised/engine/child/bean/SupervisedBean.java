@@ -41,32 +41,6 @@ public record SupervisedBean(
     crons = List.copyOf(crons);
   }
 
-  /** Creates a bean without time limits. */
-  public SupervisedBean(
-      String name,
-      Class<?> type,
-      int instances,
-      boolean everyNode,
-      boolean autoStart,
-      InstanceFactory factory,
-      BeanPolicy policy,
-      List<TimedMethod> timers,
-      List<CronMethod> crons,
-      Optional<StateRules> state) {
-    this(
-        name,
-        type,
-        instances,
-        everyNode,
-        autoStart,
-        factory,
-        policy,
-        timers,
-        crons,
-        state,
-        TimeLimits.NONE);
-  }
-
   /** Creates a bean with the default policy. */
   public SupervisedBean(
       String name,
@@ -85,7 +59,8 @@ public record SupervisedBean(
         BeanPolicy.DEFAULT,
         TimedMethod.of(type),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        TimeLimits.NONE);
   }
 
   /** A bean with one child that starts with the cluster. */
@@ -93,84 +68,17 @@ public record SupervisedBean(
     return new SupervisedBean(name, type, 1, false, true, factory);
   }
 
-  public SupervisedBean withInstances(int instances) {
+  /** The same bean with other schedules, and their time limits. */
+  public SupervisedBean withSchedules(
+      List<TimedMethod> timers, List<CronMethod> crons, TimeLimits limits) {
     return new SupervisedBean(
-        name,
-        type,
-        instances,
-        everyNode,
-        autoStart,
-        factory,
-        policy,
-        timers,
-        crons,
-        state,
-        timeLimits);
-  }
-
-  /** The same bean under another policy. */
-  public SupervisedBean withPolicy(BeanPolicy other) {
-    return new SupervisedBean(
-        name,
-        type,
-        instances,
-        everyNode,
-        autoStart,
-        factory,
-        other,
-        timers,
-        crons,
-        state,
-        timeLimits);
-  }
-
-  /** The same bean with other cron methods. */
-  public SupervisedBean withCrons(List<CronMethod> other) {
-    return withSchedules(timers, other);
-  }
-
-  /** The same bean with other schedules. */
-  public SupervisedBean withSchedules(List<TimedMethod> timers, List<CronMethod> crons) {
-    return new SupervisedBean(
-        name,
-        type,
-        instances,
-        everyNode,
-        autoStart,
-        factory,
-        policy,
-        timers,
-        crons,
-        state,
-        timeLimits);
-  }
-
-  public SupervisedBean withTimeLimits(TimeLimits other) {
-    return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state, other);
+        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state, limits);
   }
 
   public boolean isScheduled(Method method) {
     return Stream.concat(
             timers.stream().map(TimedMethod::method), crons.stream().map(CronMethod::method))
         .anyMatch(method::equals);
-  }
-
-  /** The same bean with state. */
-  public SupervisedBean withState(StateRules other) {
-    Optional<StateRules> rules = Optional.of(other);
-    return new SupervisedBean(
-        name,
-        type,
-        instances,
-        everyNode,
-        autoStart,
-        factory,
-        policy,
-        timers,
-        crons,
-        rules,
-        timeLimits);
   }
 
   /** The same bean with another instance factory. */

@@ -10,11 +10,6 @@ import java.util.List;
 /** A method that runs with a fixed delay. */
 public record TimedMethod(Method method, Duration period, Duration initialDelay) {
 
-  /** Creates one whose first run follows one period. */
-  public TimedMethod(Method method, Duration period) {
-    this(method, period, period);
-  }
-
   /** The methods of a bean whose {@link Every} has a literal period, made accessible. */
   public static List<TimedMethod> of(Class<?> bean) {
     List<TimedMethod> timed = new ArrayList<>();

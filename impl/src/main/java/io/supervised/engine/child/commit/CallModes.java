@@ -5,13 +5,13 @@ import io.supervised.Run;
 import io.supervised.Stateful;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.base.thread.Lazy;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The {@link CallMode}s of one bean, each computed once. Thread-safe. */
 public final class CallModes {
@@ -20,7 +20,8 @@ public final class CallModes {
   private final boolean workLoop;
   private final Map<Method, CallMode> modes = new ConcurrentHashMap<>();
 
-  private volatile @Nullable Boolean concurrentWriters;
+  private final Lazy<Boolean> concurrentWriters =
+      new Lazy<>(() -> !methods(CallMode::writesConcurrently).isEmpty());
 
   public CallModes(Class<?> bean) {
     this.bean = bean;
@@ -43,12 +44,7 @@ public final class CallModes {
 
   /** Whether a method may change the state beside other calls. Asked at every checkpoint. */
   public boolean hasConcurrentWriters() {
-    Boolean known = concurrentWriters;
-    if (known == null) {
-      known = !methods(CallMode::writesConcurrently).isEmpty();
-      concurrentWriters = known;
-    }
-    return known;
+    return concurrentWriters.get();
   }
 
   /** The names of the callable methods with a matching mode, sorted. */

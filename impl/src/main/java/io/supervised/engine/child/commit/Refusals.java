@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 /** Keeps an exception that says "no effect" from passing for the outcome of a method that has had one. */
 public final class Refusals {
@@ -78,12 +79,7 @@ public final class Refusals {
   }
 
   private static boolean hasSuppressedUnknownOutcome(Throwable refusal) {
-    for (Throwable suppressed : refusal.getSuppressed()) {
-      if (suppressed instanceof OutcomeUnknownException) {
-        return true;
-      }
-    }
-    return false;
+    return Stream.of(refusal.getSuppressed()).anyMatch(OutcomeUnknownException.class::isInstance);
   }
 
   /**

@@ -64,15 +64,6 @@ public class ChildThreads implements AutoCloseable {
    */
   public ChildThreads(
       String prefix,
-      ThreadKind kind,
-      Optional<ServerExecutor> serverExecutor,
-      ClassLoader loader,
-      ScheduledExecutorService timer) {
-    this(prefix, kind.makers(loader), serverExecutor, loader, timer);
-  }
-
-  public ChildThreads(
-      String prefix,
       Makers makers,
       Optional<ServerExecutor> serverExecutor,
       ClassLoader loader,
@@ -181,13 +172,7 @@ public class ChildThreads implements AutoCloseable {
 
   /** Runs tasks that block on other processes, each on its own thread. There is one such task for each process. */
   public Executor senders() {
-    return task -> {
-      try {
-        senders.execute(task);
-      } catch (RejectedExecutionException ended) {
-        ChildLog.LOG.trace("nothing is sent after the end of the node", ended);
-      }
-    };
+    return task -> ThreadPools.offer(senders, task);
   }
 
   public ScheduledFuture<?> schedule(Runnable task, long millis) {

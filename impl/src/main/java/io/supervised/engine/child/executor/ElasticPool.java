@@ -2,6 +2,7 @@ package io.supervised.engine.child.executor;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.child.log.ChildLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,11 +160,7 @@ final class ElasticPool implements Executor {
 
   private void scheduleRetry() {
     if (!closed && retryScheduled.compareAndSet(false, true)) {
-      try {
-        var _ = timer.schedule(this::retry, Backoff.BUSY.millis(), TimeUnit.MILLISECONDS);
-      } catch (RejectedExecutionException stopping) {
-        ChildLog.LOG.trace("a stopping node requests no more threads", stopping);
-      }
+      ThreadPools.offer(timer, this::retry, Backoff.BUSY.millis());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.executor;
 
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.child.log.ChildLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,11 +183,7 @@ final class ServerThreads implements AutoCloseable {
   }
 
   private void schedule(Runnable task, long millis) {
-    try {
-      var _ = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException ended) {
-      ChildLog.LOG.trace("managed executor not checked: the node has stopped", ended);
-    }
+    ThreadPools.offer(timer, task, millis);
   }
 
   /** Stops using the managed threads. Tasks that have not started run on the node's own threads, if any remain. */

@@ -36,7 +36,7 @@ public enum ThreadKind {
   public record Makers(ThreadMaker calls, ThreadMaker loops, ThreadMaker others) {}
 
   /** Returns factories of threads with the application's class loader. */
-  Makers makers(ClassLoader loader) {
+  public Makers makers(ClassLoader loader) {
     ThreadMaker platform = maker(Thread::new, loader);
     if (this == VIRTUAL) {
       ThreadMaker virtual = maker(Thread.ofVirtual().factory(), loader);

@@ -45,13 +45,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization, boolean 
       Map<String, byte[]> sections,
       Map<String, String> unknownFields,
       Map<String, String> missingFields,
-      StateDifferences differences) {
-    /** Explicit, because javac 17 drops the type annotation from a generated accessor. */
-    @Override
-    public Map<Integer, @Nullable Object> values() {
-      return values;
-    }
-  }
+      StateDifferences differences) {}
 
   /** An oversized state is within the limit only in Java serialization, which counts a repeated object once. */
   private record Target(

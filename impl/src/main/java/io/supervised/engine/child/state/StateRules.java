@@ -72,12 +72,6 @@ public final class StateRules {
     this.indexed = IndexDeclarations.of(form.schema().bean());
   }
 
-  /** As below, for an application without adapters. */
-  public static Optional<StateRules> of(
-      Class<?> type, Durability durability, Duration interval, int version) {
-    return of(type, durability, interval, version, List.of());
-  }
-
   /**
    * Returns the rules for a class; empty if it has no state.
    *

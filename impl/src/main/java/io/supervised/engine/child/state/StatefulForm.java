@@ -1,8 +1,7 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.Stateful;
-import io.supervised.engine.base.reflect.Reflection;
+import io.supervised.engine.base.failure.Unchecked;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.DeclaredType;
 import java.lang.reflect.Method;
@@ -13,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of a {@link Stateful} bean, which its {@code snapshot} method returns. */
 final class StatefulForm implements StateForm {
 
-  private static final Method SNAPSHOT =
-      Unchecked.call(() -> Stateful.class.getMethod("snapshot"));
+  private static final Method SNAPSHOT = Unchecked.call(() -> Stateful.class.getMethod("snapshot"));
   private static final Method RESTORE =
       Unchecked.call(() -> Stateful.class.getMethod("restore", Object.class, int.class));
 

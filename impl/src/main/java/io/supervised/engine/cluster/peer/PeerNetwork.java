@@ -98,11 +98,7 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   private void dial(Runnable attempt) {
-    try {
-      dialling.execute(attempt);
-    } catch (RejectedExecutionException ending) {
-      PeerLog.LOG.trace("not dialled", ending);
-    }
+    ThreadPools.offer(dialling, attempt);
   }
 
   private Hello hello() {

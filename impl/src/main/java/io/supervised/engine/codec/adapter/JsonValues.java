@@ -2,6 +2,7 @@ package io.supervised.engine.codec.adapter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.Lazy;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,10 +32,9 @@ final class JsonValues {
   private final LibraryMethod addElement;
   private final LibraryMethod buildObject;
   private final LibraryMethod buildArray;
-  private final LibraryMethod findProvider;
 
   /** Looked up once, because that searches the class path. */
-  private volatile @Nullable Object provider;
+  private final Lazy<Object> provider;
 
   private JsonValues(Class<?> type) {
     this.type = type;
@@ -46,7 +46,7 @@ final class JsonValues {
     getString = LibraryMethod.of(stringType, "getString");
     getNumber = LibraryMethod.of(numberType, "bigDecimalValue");
     Class<?> providers = LibraryMethod.sibling(type, "spi.JsonProvider");
-    findProvider = LibraryMethod.of(providers, "provider");
+    provider = new Lazy<>(LibraryMethod.of(providers, "provider")::callStatic);
     createString = LibraryMethod.of(providers, "createValue", String.class);
     createNumber = LibraryMethod.of(providers, "createValue", BigDecimal.class);
     createObject = LibraryMethod.of(providers, "createObjectBuilder");
@@ -107,25 +107,16 @@ final class JsonValues {
     } else if (type.isInstance(form)) {
       return form;
     } else if (form instanceof Map<?, ?> members) {
-      Object builder = createObject.call(provider());
+      Object builder = createObject.call(provider.get());
       members.forEach((name, member) -> addMember.call(builder, name, fromForm(member)));
       return buildObject.call(builder);
     } else if (form instanceof List<?> elements) {
-      Object builder = createArray.call(provider());
+      Object builder = createArray.call(provider.get());
       elements.forEach(element -> addElement.call(builder, fromForm(element)));
       return buildArray.call(builder);
     }
     return form instanceof Number number
-        ? createNumber.call(provider(), new BigDecimal(number.toString()))
-        : createString.call(provider(), form);
-  }
-
-  private Object provider() {
-    Object known = provider;
-    if (known == null) {
-      known = findProvider.callStatic();
-      provider = known;
-    }
-    return known;
+        ? createNumber.call(provider.get(), new BigDecimal(number.toString()))
+        : createString.call(provider.get(), form);
   }
 }

@@ -3,7 +3,6 @@ package io.supervised.engine.codec.adapter;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

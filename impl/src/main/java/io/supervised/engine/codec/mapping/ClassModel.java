@@ -3,7 +3,6 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.reflect.Allocator;
 import io.supervised.engine.codec.reflect.ClassLayout;

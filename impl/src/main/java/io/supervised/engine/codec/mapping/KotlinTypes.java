@@ -1,7 +1,6 @@
 package io.supervised.engine.codec.mapping;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.reflect.Allocator;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;

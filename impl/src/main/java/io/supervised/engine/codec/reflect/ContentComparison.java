@@ -1,7 +1,6 @@
 package io.supervised.engine.codec.reflect;
 
 import io.supervised.engine.base.failure.Unchecked;
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

@@ -1,7 +1,7 @@
 package io.supervised.engine.codec.reflect;
 
-import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.Keep;
+import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.event.Durable;
 import io.supervised.spi.StoresValues;
 import java.lang.reflect.Field;
@@ -149,7 +149,6 @@ public final class SignatureClosure {
     return Stream.concat(
         Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()));
   }
-
 
   private void addAll(Type... types) {
     for (Type type : types) {

@@ -46,17 +46,12 @@ public record EpochRecord(
     hostLists = List.copyOf(hostLists);
   }
 
-  /** A record without the optional parts. */
-  public EpochRecord(Epoch epoch, Map<NodeId, Enrolled> enrolled, Map<NodeId, Address> ghosts) {
-    this(epoch, enrolled, ghosts, List.of(), Epoch.NONE);
-  }
-
   /** Members oldest first. */
   public static EpochRecord of(
       Epoch epoch, Collection<Enrolled> enrolled, Map<NodeId, Address> ghosts) {
     Map<NodeId, Enrolled> byId = new LinkedHashMap<>();
     enrolled.forEach(each -> byId.put(each.member().id(), each));
-    return new EpochRecord(epoch, byId, ghosts);
+    return new EpochRecord(epoch, byId, ghosts, List.of(), Epoch.NONE);
   }
 
   /** Oldest first. */

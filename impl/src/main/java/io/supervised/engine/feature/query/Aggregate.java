@@ -113,8 +113,6 @@ interface Aggregate {
       }
     }
 
-    @SuppressWarnings(
-        "NullAway") // javac 17 hides the @Nullable of a type argument in another module
     Map<Object, Long> result() {
       if (byKey.size() > EntityQuery.MAX_GROUPS) {
         throw QueryLog.LOG.tooManyGroups(field.field().name(), EntityQuery.MAX_GROUPS);

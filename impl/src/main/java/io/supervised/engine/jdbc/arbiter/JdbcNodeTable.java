@@ -44,12 +44,7 @@ public final class JdbcNodeTable implements NodeTable {
   private volatile boolean tablesExist;
   private volatile List<Address> addresses = List.of();
 
-  /** The supplier is asked for each connection. The database may run in this process. */
-  public JdbcNodeTable(Supplier<DataSource> dataSource, String cluster) {
-    this(dataSource, cluster, true);
-  }
-
-  /** Unless {@code mayBeInProcess}, a database in this process fails the start of the node. */
+  /** The supplier is asked for each connection. Unless {@code mayBeInProcess}, a database in this process fails the start of the node. */
   public JdbcNodeTable(Supplier<DataSource> dataSource, String cluster, boolean mayBeInProcess) {
     this.transactions = new TransactionRunner(dataSource, Tables.NODES);
     this.database = new JdbcDatabase(DatabaseRole.DISCOVERY, dataSource, mayBeInProcess);

@@ -38,16 +38,12 @@ public final class JdbcTieBreaker implements TieBreaker {
   private final Duration limit;
 
   /**
-   * Creates the tie-breaker of a cluster, whose database may run in this process.
+   * Creates the tie-breaker of a cluster.
    *
    * @param dataSource is asked for each connection
    * @param limit how long an answer may take, from the connection on
+   * @param mayBeInProcess false if a database in this process fails the start of the node
    */
-  public JdbcTieBreaker(Supplier<DataSource> dataSource, String cluster, Duration limit) {
-    this(dataSource, cluster, limit, true);
-  }
-
-  /** Unless {@code mayBeInProcess}, a database in this process fails the start of the node. */
   public JdbcTieBreaker(
       Supplier<DataSource> dataSource, String cluster, Duration limit, boolean mayBeInProcess) {
     this.transactions = new TransactionRunner(dataSource, Tables.TIE_BREAKER);

@@ -28,10 +28,6 @@ public final class DatabaseLocation implements StoreLocation {
   private final TransactionRunner transactions;
   private final boolean mayBeInProcess;
 
-  DatabaseLocation(Supplier<DataSource> dataSource, Origin origin) {
-    this(dataSource, origin, true);
-  }
-
   DatabaseLocation(Supplier<DataSource> dataSource, Origin origin, boolean mayBeInProcess) {
     this.mayBeInProcess = mayBeInProcess;
     this.dataSource = dataSource;

@@ -12,12 +12,6 @@ public final class DatabaseStore {
 
   private DatabaseStore() {}
 
-  /** As {@link #in(Supplier, String, int, Clock, boolean)}, for a database that may run in this process. */
-  public static Store in(
-      Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
-    return in(dataSource, cluster, segments, clock, true);
-  }
-
   /**
    * Returns an unopened store with the default policy.
    *

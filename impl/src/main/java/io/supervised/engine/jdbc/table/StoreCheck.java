@@ -87,7 +87,8 @@ public final class StoreCheck {
   public StoreCheck(ScratchTables scratch) {
     this.scratch = scratch;
     this.transactions = new TransactionRunner(scratch::source, EntryTable.DEFINITION);
-    this.backend = new TableBackend(scratch::source, table, transactions, POLICY);
+    this.backend = new TableBackend(
+        scratch::source, new SpareConnection(scratch::source), table, transactions, POLICY);
     table.indexBy(key -> 0);
   }
 
@@ -122,7 +123,7 @@ public final class StoreCheck {
       for (TableDefinition definition : RoleTables.of(role).all()) {
         scratch.create(definition);
       }
-      SharedDatabase database = new JdbcDatabase(role, scratch::source);
+      SharedDatabase database = new JdbcDatabase(role, scratch::source, true);
       require(database.tablesWithoutKey(LIMIT).isEmpty(), "a table has no primary key");
       require(database.hasMark(database.writeMark(LIMIT), LIMIT), "a committed row is missing");
     }
@@ -149,7 +150,8 @@ public final class StoreCheck {
 
   private void newestWins() throws Exception {
     backend.write(List.of(state("newest", 1, 10)));
-    new TableBackend(scratch::source, table, transactions, POLICY)
+    new TableBackend(
+            scratch::source, new SpareConnection(scratch::source), table, transactions, POLICY)
         .write(List.of(state("newest", 3, 10)));
     backend.write(List.of(state("newest", 2, 10)));
     requireStored(List.of(state("newest", 3, 10)));

@@ -69,14 +69,6 @@ public final class TableBackend implements SharedTable {
 
   TableBackend(
       Supplier<DataSource> dataSource,
-      EntryTable table,
-      TransactionRunner transactions,
-      FailurePolicy policy) {
-    this(dataSource, new SpareConnection(dataSource), table, transactions, policy);
-  }
-
-  TableBackend(
-      Supplier<DataSource> dataSource,
       SpareConnection spare,
       EntryTable table,
       TransactionRunner transactions,

@@ -1,6 +1,7 @@
 package io.supervised.engine.node.event;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.OperationLog;
@@ -9,7 +10,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -104,11 +104,7 @@ public final class EventDispatcher implements AutoCloseable {
   }
 
   private void enqueue(Consumer<SupervisorListener> event) {
-    try {
-      thread.execute(() -> deliver(event));
-    } catch (RejectedExecutionException closed) {
-      EngineLog.LOG.trace("event after the end of the node", closed);
-    }
+    ThreadPools.offer(thread, () -> deliver(event));
   }
 
   /** Logs an observer that does not return, once for each event. To be called periodically. */

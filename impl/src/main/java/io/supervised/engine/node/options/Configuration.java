@@ -87,24 +87,9 @@ public record Configuration(
     return copy(copy -> copy.calls = other);
   }
 
-  /** These settings with other placement options. */
-  public Configuration with(PlacementOptions other) {
-    return copy(copy -> copy.placement = other);
-  }
-
-  /** These settings with other rebalancing options. */
-  public Configuration with(RebalanceOptions other) {
-    return copy(copy -> copy.rebalance = other);
-  }
-
   /** These settings with other supervision options. */
   public Configuration with(SupervisionOptions other) {
     return copy(copy -> copy.supervision = other);
-  }
-
-  /** These settings with named supervisors. */
-  public Configuration with(Map<String, Optional<Duration>> named) {
-    return copy(copy -> copy.supervisors = named);
   }
 
   /** These settings with other admin options. */
@@ -119,10 +104,10 @@ public record Configuration(
         copy.cluster,
         copy.ownership,
         copy.calls,
-        copy.placement,
-        copy.rebalance,
+        placement,
+        rebalance,
         copy.supervision,
-        copy.supervisors,
+        supervisors,
         copy.nodeName,
         childStopTimeout,
         copy.admin);
@@ -133,10 +118,7 @@ public record Configuration(
     ClusterOptions cluster = cluster();
     OwnershipOptions ownership = ownership();
     CallOptions calls = calls();
-    PlacementOptions placement = placement();
-    RebalanceOptions rebalance = rebalance();
     SupervisionOptions supervision = supervision();
-    Map<String, Optional<Duration>> supervisors = supervisors();
     Optional<String> nodeName = nodeName();
     AdminOptions admin = admin();
   }

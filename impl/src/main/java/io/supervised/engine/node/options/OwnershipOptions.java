@@ -26,28 +26,17 @@ public record OwnershipOptions(
     Duration waitForSilent,
     int formatLevel) {
 
-  private static final Duration DEFAULT_WAIT_FOR_SILENT = Duration.ofSeconds(15);
-
-  /** Creates options with the default wait for unresponsive hosts. */
-  public OwnershipOptions(
-      Duration lease,
-      OptionalInt quorum,
-      boolean trustsRefusals,
-      boolean available,
-      Optional<TieBreaker> tieBreaker) {
-    this(
-        lease,
-        quorum,
-        trustsRefusals,
-        available,
-        tieBreaker,
-        DEFAULT_WAIT_FOR_SILENT,
-        FormatGate.CURRENT);
-  }
+  public static final Duration DEFAULT_WAIT_FOR_SILENT = Duration.ofSeconds(15);
 
   /** The options of a node without any configuration, which uses loopback discovery. */
   public static OwnershipOptions defaults() {
     return new OwnershipOptions(
-        Duration.ofSeconds(3), OptionalInt.empty(), true, false, Optional.empty());
+        Duration.ofSeconds(3),
+        OptionalInt.empty(),
+        true,
+        false,
+        Optional.empty(),
+        DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
   }
 }

@@ -2,9 +2,9 @@ package io.supervised.engine.node.schedule;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Scheduler;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +29,7 @@ public final class TaskTimer implements Scheduler, AutoCloseable {
 
   @Override
   public void after(long millis, Runnable task) {
-    try {
-      var _ = thread.schedule(() -> attempt(task), millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException closed) {
-      EngineLog.LOG.trace("task after the end of the node", closed);
-    }
+    ThreadPools.offer(thread, () -> attempt(task), millis);
   }
 
   /** Repeats the task even after it has thrown, for example an {@code OutOfMemoryError}, because the protocol's tick must not stop. */

@@ -3,6 +3,7 @@ package io.supervised.engine.registry.replica;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.registry.log.RegistryLog;
@@ -18,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -120,11 +120,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
     frame.get(body);
     CompletableFuture<byte[]> reply = pending.get(id);
     if (code > REPLY) {
-      try {
-        handlerPool.execute(() -> answer(from, code, id, body));
-      } catch (RejectedExecutionException closed) {
-        RegistryLog.REPLICA_LOG.trace("request after shutdown", closed);
-      }
+      ThreadPools.offer(handlerPool, () -> answer(from, code, id, body));
     } else if (reply != null && code == REPLY) {
       reply.complete(body);
     } else if (reply != null) {

@@ -314,12 +314,6 @@ public final class Store {
     requireNonNull(writer, "not started").follow();
   }
 
-  /** Calls {@link #start} and {@link #catchUp}, for the only writer of a store. */
-  public void startAndCatchUp(LocalEntries present) {
-    start(present, key -> null);
-    catchUp();
-  }
-
   /** Writes an entry. Completes normally once it is stored, or once the store fails or times out; the entry is then written later. */
   public CompletionStage<Void> write(String key, byte[] entry) {
     return submit(EntryChange.write(key, entry));

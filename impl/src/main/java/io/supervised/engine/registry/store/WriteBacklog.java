@@ -2,6 +2,7 @@ package io.supervised.engine.registry.store;
 
 import io.supervised.engine.base.limit.Threshold;
 import io.supervised.engine.base.thread.Batch;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.DirtyEntry.Waiter;
@@ -228,13 +229,11 @@ final class WriteBacklog {
 
   /** Waits until no entry is behind, unless the store fails first. */
   synchronized void awaitCatchUp() {
-    try {
+    Waits.untilInterrupted(() -> {
       while (!behind.isEmpty() && !suspended) {
         wait();
       }
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-    }
+    });
   }
 
   synchronized boolean isSuspended() {

@@ -55,7 +55,7 @@ class BackupUnderLoadTest {
         BackupCluster target = new BackupCluster("load-target")) {
       int[] before = backUpUnderLoad(directory, file);
       UnaryOperator<ClusterOptions> stored = options -> options.with(DatabaseStore.in(
-          database::source, options.name(), options.segments(), Clock.systemUTC()));
+          database::source, options.name(), options.segments(), Clock.systemUTC(), true));
       ClusterSupervisor first = target.start("a", stored);
       // only the gauge of node b has no place here
       assertThat(command(first, 1, "restore", file, "--json"))

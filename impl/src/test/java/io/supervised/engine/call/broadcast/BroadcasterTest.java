@@ -6,7 +6,7 @@ import io.supervised.engine.call.broadcast.EventQueue.Entry;
 import io.supervised.engine.call.broadcast.Subscriptions.Observer;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.problem.Problem;
 import java.nio.ByteBuffer;
@@ -26,8 +26,8 @@ class BroadcasterTest {
   private static final UUID SENDER = new UUID(0, 1);
 
   private final ClassLoader loader = getClass().getClassLoader();
-  private final Codec codec =
-      new Codec(AllowList.of(List.of(), List.of()), loader, 1_000, References.NONE);
+  private final Codec codec = new Codec(
+      AllowList.of(List.of(), List.of()), List.of(), loader, 1_000, NoReferences.INSTANCE);
   private final List<Object> seen = new CopyOnWriteArrayList<>();
   private final Subscriptions subscriptions = new Subscriptions(
       List.of(new Observer("bean", Set.of("b", "a"), seen::add)), Set.of(), DurableObservers.NONE);

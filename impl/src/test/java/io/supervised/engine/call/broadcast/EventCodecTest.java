@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.CallValues;
 import io.supervised.engine.core.member.Member;
@@ -38,9 +38,10 @@ class EventCodecTest {
   private final EventCodec codec = new EventCodec(
       new Codec(
               AllowList.of(List.of(), List.of()).withTypes(TYPES),
+              List.of(),
               getClass().getClassLoader(),
               1_000,
-              References.NONE)
+              NoReferences.INSTANCE)
           .with(() -> 3, CallValues::new),
       TYPES);
   private final Set<Class<?>> shared = codec.sharedWith(List.of());

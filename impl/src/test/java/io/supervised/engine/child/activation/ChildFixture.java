@@ -11,6 +11,7 @@ import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.KeptSchedule;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
@@ -26,7 +27,7 @@ import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.child.state.PlainWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.InvocationTargetException;
@@ -93,7 +94,12 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
       InstanceFactory factory,
       BeanPolicy policy,
       Optional<ServerExecutor> serverExecutor) {
-    this(SupervisedBean.of("bean", type, factory).withPolicy(policy), serverExecutor, Map.of());
+    this(
+        BeanBuilder.from(SupervisedBean.of("bean", type, factory))
+            .withPolicy(policy)
+            .build(),
+        serverExecutor,
+        Map.of());
   }
 
   /**
@@ -151,9 +157,10 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
   static Codec codec(Class<?> bean) {
     return new Codec(
         AllowList.of(List.of(bean), List.of()),
+        List.of(),
         ChildFixture.class.getClassLoader(),
         10_000,
-        References.NONE);
+        NoReferences.INSTANCE);
   }
 
   /** Creates a fixture that passes itself to the constructor of the bean. */

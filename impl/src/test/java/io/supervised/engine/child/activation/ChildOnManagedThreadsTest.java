@@ -212,7 +212,7 @@ class ChildOnManagedThreadsTest {
   private ChildThreads threads(FakeServer server) {
     ChildThreads threads = new ChildThreads(
         "own-",
-        ThreadKind.PLATFORM,
+        ThreadKind.PLATFORM.makers(ChildOnManagedThreadsTest.class.getClassLoader()),
         Optional.of(server.serverExecutor()),
         ChildOnManagedThreadsTest.class.getClassLoader(),
         timer);

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.Stateful;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,11 +24,12 @@ class ChildPreReplicationTest {
 
   private static ChildFixture createFixture(Durability durability) {
     Till.gate = new CompletableFuture<>();
-    SupervisedBean bean = SupervisedBean.of("till", Till.class, context -> {
+    SupervisedBean bean = BeanBuilder.from(SupervisedBean.of("till", Till.class, context -> {
           throw new IllegalStateException("made by the lab");
-        })
-        .withState(
-            StateRules.of(Till.class, durability, Duration.ofSeconds(1), 0).orElseThrow());
+        }))
+        .withState(StateRules.of(Till.class, durability, Duration.ofSeconds(1), 0, List.of())
+            .orElseThrow())
+        .build();
     return ChildFixture.of(bean, Till::new);
   }
 

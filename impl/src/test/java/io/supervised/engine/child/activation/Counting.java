@@ -3,7 +3,9 @@ package io.supervised.engine.child.activation;
 import io.supervised.Concurrent;
 import io.supervised.Durability;
 import io.supervised.Stateful;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -138,9 +140,9 @@ public class Counting implements Stateful<List<Integer>> {
 
   /** A bean whose instances are created by a fixture. */
   static SupervisedBean bean(Class<?> type, Durability durability, int version) {
-    return SupervisedBean.of("bean", type, context -> {
+    return BeanBuilder.from(SupervisedBean.of("bean", type, context -> {
           throw new IllegalStateException("made by the lab");
-        })
+        }))
         .withPolicy(new BeanPolicy(
             BeanPolicy.DEFAULT.restart(),
             BeanPolicy.DEFAULT.limit(),
@@ -148,7 +150,9 @@ public class Counting implements Stateful<List<Integer>> {
             Set.of(AnswerException.class),
             Optional.empty(),
             RebalanceRule.WHEN_IDLE,
-            Optional.empty()))
-        .withState(StateRules.of(type, durability, OFTEN, version).orElseThrow());
+            Optional.empty(),
+            NodeLabels.NONE))
+        .withState(StateRules.of(type, durability, OFTEN, version, List.of()).orElseThrow())
+        .build();
   }
 }

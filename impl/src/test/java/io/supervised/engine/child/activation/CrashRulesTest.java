@@ -11,6 +11,7 @@ import io.supervised.Run;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Delivery;
@@ -40,7 +41,8 @@ class CrashRulesTest {
       Set.of(IllegalArgumentException.class),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   @ParameterizedTest
   @ValueSource(strings = {"unchecked", "error", "overflow", "unprintable"})

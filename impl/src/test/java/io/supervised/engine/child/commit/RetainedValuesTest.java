@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.engine.child.activation.ChildFixture;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.Release;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,9 +23,10 @@ class RetainedValuesTest {
   private final CountDownLatch entered = new CountDownLatch(1);
   private final CountDownLatch gate = new CountDownLatch(1);
   private final ChildFixture fixture = ChildFixture.of(
-      SupervisedBean.of("order", Older.class, InstanceFactory.of(Older::new))
-          .withState(
-              StateRules.of(Older.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow()),
+      BeanBuilder.from(SupervisedBean.of("order", Older.class, InstanceFactory.of(Older::new)))
+          .withState(StateRules.of(Older.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+              .orElseThrow())
+          .build(),
       Older::new);
 
   class Older {

@@ -13,6 +13,7 @@ import io.supervised.SupervisedException;
 import io.supervised.TransactionalState;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.Transaction.Outcome;
@@ -36,6 +37,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -201,12 +203,14 @@ class TransactionalStateTest {
       }
       return ENLISTED.get() == null ? method.invoke(database.source(), arguments) : ENLISTED.get();
     });
-    Store store =
-        DatabaseStore.in(() -> enlisting, options.name(), options.segments(), Clock.systemUTC());
-    SupervisedBean bean = SupervisedBean.of(
-            "ledger", Ledger.class, InstanceFactory.of(() -> new Ledger(this)))
-        .withState(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+    Store store = DatabaseStore.in(
+        () -> enlisting, options.name(), options.segments(), Clock.systemUTC(), true);
+    SupervisedBean bean = BeanBuilder.from(
+            SupervisedBean.of("ledger", Ledger.class, InstanceFactory.of(() -> new Ledger(this))))
+        .withState(
+            StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+                .orElseThrow())
+        .build();
     return cluster.start(
         cluster
             .configuration()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.engine.child.activation.ChildFixture;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
@@ -16,6 +17,7 @@ import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.testing.LogCapture;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -33,10 +35,11 @@ class UnreadableIntentTest {
         new UnitId("payer", 1, UUID.randomUUID(), 1),
         false,
         LedgerSection.replace(state, new byte[] {1}));
-    SupervisedBean bean = SupervisedBean.of(
-            "account", Account.class, InstanceFactory.of(Account::new))
-        .withState(
-            StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+    SupervisedBean bean = BeanBuilder.from(
+            SupervisedBean.of("account", Account.class, InstanceFactory.of(Account::new)))
+        .withState(StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+            .orElseThrow())
+        .build();
     LogCapture log = new LogCapture();
     try (ChildFixture fixture = ChildFixture.of(bean, Account::new)) {
       var _ = fixture.write(

@@ -16,7 +16,11 @@ class ChildThreadsTest {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ChildThreads threads = new ChildThreads(
-      "test-", ThreadKind.AUTO, Optional.empty(), ChildThreadsTest.class.getClassLoader(), timer);
+      "test-",
+      ThreadKind.AUTO.makers(ChildThreadsTest.class.getClassLoader()),
+      Optional.empty(),
+      ChildThreadsTest.class.getClassLoader(),
+      timer);
 
   @AfterEach
   void end() {

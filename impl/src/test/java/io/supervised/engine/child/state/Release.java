@@ -3,7 +3,7 @@ package io.supervised.engine.child.state;
 import io.supervised.Durability;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.codec.mapping.CallValues;
@@ -34,14 +34,14 @@ public final class Release<T> implements StateOwner {
   public Release(T bean, int version, FormatGate formats, ValueAdapter<?, ?>... adapters) {
     Class<?> type = bean.getClass();
     this.bean = bean;
-    this.rules =
-        StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version).orElseThrow();
+    this.rules = StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version, List.of())
+        .orElseThrow();
     this.codec = new Codec(
             AllowList.of(List.of(type), List.of()),
             Stream.of(adapters).map(AdapterRules::define).toList(),
             type.getClassLoader(),
             MAX_BYTES,
-            References.NONE)
+            NoReferences.INSTANCE)
         .with(formats, CallValues::new);
     this.state = new InstanceState(rules);
   }

@@ -16,6 +16,7 @@ import io.supervised.Stateful;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.TestNodes;
@@ -193,17 +194,19 @@ class StateHandoffTest {
   }
 
   private SupervisedBean counters(Durability durability, int version) {
-    return new SupervisedBean(
+    return BeanBuilder.from(new SupervisedBean(
             "counter",
             Counter.class,
             1,
             false,
             false,
             self ->
-                InstanceFactory.of(() -> new Counter(self, refuses, snapshots)).create(self))
+                InstanceFactory.of(() -> new Counter(self, refuses, snapshots)).create(self)))
         .withPolicy(TestNodes.THREE_RESTARTS)
-        .withState(StateRules.of(Counter.class, durability, Duration.ofSeconds(1), version)
-            .orElseThrow());
+        .withState(
+            StateRules.of(Counter.class, durability, Duration.ofSeconds(1), version, List.of())
+                .orElseThrow())
+        .build();
   }
 
   private List<Child<Counter>> startAll(ClusterSupervisor node) {

@@ -47,11 +47,13 @@ class StoredReferencesTest {
 
   private final Codec codec = new Codec(
       AllowList.of(BEANS, List.of()),
+      List.of(),
       Reader.class.getClassLoader(),
       Release.MAX_BYTES,
       new ChildReferences(BEANS, StoredReferencesTest::child));
   private final InstanceState state = new InstanceState(
-      StateRules.of(Reader.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+      StateRules.of(Reader.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+          .orElseThrow());
 
   private static <T> Child<T> child(Class<T> type, String name) {
     return new ChildReference<>(StubClass.of(type), name, child -> {

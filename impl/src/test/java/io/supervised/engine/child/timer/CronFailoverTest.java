@@ -8,6 +8,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Cron.Missed;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -93,8 +94,10 @@ class CronFailoverTest {
   private SupervisedBean bean() throws NoSuchMethodException {
     Method tick = Clock.class.getDeclaredMethod("tick");
     tick.setAccessible(true);
-    return SupervisedBean.of("clock", Clock.class, InstanceFactory.of(() -> new Clock(ticks)))
-        .withCrons(List.of(new CronMethod(tick, this::eachSecond, Missed.RUN_ONCE, "")));
+    return BeanBuilder.from(
+            SupervisedBean.of("clock", Clock.class, InstanceFactory.of(() -> new Clock(ticks))))
+        .withCrons(List.of(new CronMethod(tick, this::eachSecond, Missed.RUN_ONCE, "")))
+        .build();
   }
 
   static class Clock {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Cron.Missed;
 import io.supervised.engine.child.activation.ChildFixture;
 import io.supervised.engine.child.activation.ManualScheduler;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.JobPause;
@@ -129,9 +130,11 @@ class CronTimerTest {
   @Test
   void a_periodic_run_that_a_leaving_node_has_recorded_is_due_until_it_has_begun() {
     Instant due = time.instant().minus(Duration.ofDays(1));
-    SupervisedBean bean = SupervisedBean.of(
-            "bean", CronBean.class, InstanceFactory.of(() -> new CronBean(runs, time)))
-        .withSchedules(List.of(new TimedMethod(method(), Duration.ofHours(1))), List.of());
+    SupervisedBean bean = BeanBuilder.from(SupervisedBean.of(
+            "bean", CronBean.class, InstanceFactory.of(() -> new CronBean(runs, time))))
+        .withSchedules(
+            List.of(new TimedMethod(method(), Duration.ofHours(1), Duration.ofHours(1))), List.of())
+        .build();
     for (Instant begun : List.of(due.minusSeconds(1), due)) {
       runs.clear();
       try (ChildFixture fixture =
@@ -245,8 +248,9 @@ class CronTimerTest {
   private ChildFixture createFixture(
       TickSchedule schedule, Missed missed, Map<String, Instant> ticks) {
     InstanceFactory factory = InstanceFactory.of(() -> new CronBean(runs, time));
-    SupervisedBean bean = SupervisedBean.of("bean", CronBean.class, factory)
-        .withCrons(List.of(new CronMethod(method(), schedule, missed, "")));
+    SupervisedBean bean = BeanBuilder.from(SupervisedBean.of("bean", CronBean.class, factory))
+        .withCrons(List.of(new CronMethod(method(), schedule, missed, "")))
+        .build();
     return new ChildFixture(bean, ticks, time);
   }
 

@@ -13,7 +13,9 @@ import io.supervised.StopReason;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -387,6 +389,7 @@ class WorkEndTableTest {
             .distinct()
             .map(this::bean)
             .toList(),
+        Subscriptions.NONE,
         this::countCrash,
         getClass().getClassLoader());
     nodes.register(node);
@@ -404,23 +407,30 @@ class WorkEndTableTest {
 
   private SupervisedBean bean(Class<? extends Worker> type) {
     List<TimedMethod> timers =
-        new ArrayList<>(List.of(new TimedMethod(method("slow"), SLOW_PERIOD)));
+        new ArrayList<>(List.of(new TimedMethod(method("slow"), SLOW_PERIOD, SLOW_PERIOD)));
     List<CronMethod> crons = new ArrayList<>(List.of(once("waitingTick", TICK_DUE, Missed.SKIP)));
     if (type == Kind.EVERY.bean) {
-      timers.add(new TimedMethod(method("work"), WORK_DUE));
+      timers.add(new TimedMethod(method("work"), WORK_DUE, WORK_DUE));
     } else if (type == Kind.CRON.bean) {
       crons.add(once("work", WORK_DUE, Missed.RUN_ONCE));
     }
     OnDemand passivating = new OnDemand(
-        Pattern.compile(".*"), Optional.of(Duration.ofDays(1)), true, Integer.MAX_VALUE);
-    return new SupervisedBean(type.getSimpleName(), type, 1, false, false, factory(type))
+        Pattern.compile(".*"),
+        Optional.of(Duration.ofDays(1)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.empty(),
+        Optional.empty());
+    return BeanBuilder.from(
+            new SupervisedBean(type.getSimpleName(), type, 1, false, false, factory(type)))
         .withPolicy(
             end == End.PASSIVATION
                 ? BeanPolicy.DEFAULT.withOnDemand(passivating)
                 : BeanPolicy.DEFAULT)
         .withSchedules(timers, crons)
-        .withState(
-            StateRules.of(type, Durability.EACH_CALL, Duration.ofSeconds(1), 0).orElseThrow());
+        .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+            .orElseThrow())
+        .build();
   }
 
   private CronMethod once(String method, Duration after, Missed missed) {

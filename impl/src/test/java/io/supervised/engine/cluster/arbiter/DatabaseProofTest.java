@@ -280,8 +280,8 @@ class DatabaseProofTest {
               false),
           id,
           this);
-      proof =
-          new DatabaseProof(name, List.of(new JdbcDatabase(role, () -> source)), network, lease);
+      proof = new DatabaseProof(
+          name, List.of(new JdbcDatabase(role, () -> source, true)), network, lease);
       provers.add(this);
     }
 

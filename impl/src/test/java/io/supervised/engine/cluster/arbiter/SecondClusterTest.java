@@ -127,8 +127,9 @@ class SecondClusterTest {
   @Test
   void the_row_keeps_its_format() throws SQLException {
     UUID node = UUID.fromString("00000000-0000-0000-0000-00000000002a");
-    TableUsers shop =
-        DatabaseStore.in(() -> database, "shop", 4, Clock.systemUTC()).users().orElseThrow();
+    TableUsers shop = DatabaseStore.in(() -> database, "shop", 4, Clock.systemUTC(), true)
+        .users()
+        .orElseThrow();
     shop.prepare();
     try (Connection connection = database.getConnection();
         PreparedStatement insert = connection.prepareStatement(
@@ -157,6 +158,6 @@ class SecondClusterTest {
   }
 
   private Store store() {
-    return DatabaseStore.in(() -> database, here.name(), here.segments(), Clock.systemUTC());
+    return DatabaseStore.in(() -> database, here.name(), here.segments(), Clock.systemUTC(), true);
   }
 }

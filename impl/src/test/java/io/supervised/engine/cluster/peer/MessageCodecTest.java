@@ -72,7 +72,9 @@ class MessageCodecTest {
   private static final EpochRecord RECORD = new EpochRecord(
       BALLOT,
       Map.of(NODE, new Enrolled(MEMBER, EPOCH, true)),
-      Map.of(new NodeId(new UUID(5, 6)), new Address("10.1.2.4", 18_000)));
+      Map.of(new NodeId(new UUID(5, 6)), new Address("10.1.2.4", 18_000)),
+      List.of(),
+      Epoch.NONE);
 
   @SuppressWarnings(
       "NullAway") // javac 17 does not show it the @Nullable inside a class file's generics

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Durability;
 import io.supervised.Stateful;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -123,9 +124,12 @@ class TrafficEncryptionTest {
   }
 
   private void generateTraffic(ClusterOptions options) {
-    SupervisedBean vault = SupervisedBean.of("vault", Vault.class, InstanceFactory.of(Vault::new))
-        .withState(StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+    SupervisedBean vault = BeanBuilder.from(
+            SupervisedBean.of("vault", Vault.class, InstanceFactory.of(Vault::new)))
+        .withState(
+            StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+                .orElseThrow())
+        .build();
     List<ClusterSupervisor> started = Stream.of("a", "b", "c")
         .map(name -> nodes.start(name, options, SupervisorListener.NONE, vault))
         .toList();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.image.ValueImage.Kind;
 import io.supervised.engine.codec.image.ValueImage.Obstacle;
@@ -50,9 +50,10 @@ class ValueImageTest {
   private static final int LIMIT = 1_000;
   private static final Codec CODEC = new Codec(
           AllowList.unrestricted(),
+          List.of(),
           ValueImageTest.class.getClassLoader(),
           Integer.MAX_VALUE,
-          References.NONE)
+          NoReferences.INSTANCE)
       .with(() -> FormatGate.CURRENT, CallValues::new);
 
   record Posting(String account, BigDecimal amount, LocalDate day, TimeUnit unit) {}

@@ -7,6 +7,7 @@ import io.supervised.Durability;
 import io.supervised.FormerNames;
 import io.supervised.Indexed;
 import io.supervised.Keep;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -77,9 +78,11 @@ class CursorFormatTest {
   static class OfDouble extends Ticket<Double> {}
 
   private static CursorFormat format(String prefix, Class<?> type) {
-    SupervisedBean bean = new SupervisedBean(
-            "ticket", type, 1, false, false, InstanceFactory.of(Object::new))
-        .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+    SupervisedBean bean = BeanBuilder.from(
+            new SupervisedBean("ticket", type, 1, false, false, InstanceFactory.of(Object::new)))
+        .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+            .orElseThrow())
+        .build();
     QuerySource source = new QuerySource(bean, prefix, () -> null, Optional.empty(), any -> {});
     return new CursorFormat(source, QueryField.at(0, source), false);
   }

@@ -252,11 +252,12 @@ class LateRowsTest {
 
   private Store storeWithoutNode() {
     Store store = DatabaseStore.in(
-            database::source, CLUSTER, QueryCluster.SEGMENTS, Clock.systemUTC())
+            database::source, CLUSTER, QueryCluster.SEGMENTS, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, SOON));
     Node node = DeliveryControl.node(successor).orElseThrow();
     store.open("other", key -> node.directory().segmentOf(RegistryKey.childOf(key)));
-    store.startAndCatchUp(none -> {});
+    store.start(none -> {}, _ -> null);
+    store.catchUp();
     return store;
   }
 

@@ -8,9 +8,11 @@ import io.supervised.EntityQuery;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -70,9 +72,9 @@ public final class QueryCluster implements AutoCloseable {
   public static QueryCluster strict(String name, DataSource database) {
     return new QueryCluster(
         name,
-        options -> options.with(
-            DatabaseStore.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
-                .with(new FailurePolicy(true, TestTimeouts.SOON))));
+        options -> options.with(DatabaseStore.in(
+                () -> database, options.name(), options.segments(), Clock.systemUTC(), true)
+            .with(new FailurePolicy(true, TestTimeouts.SOON))));
   }
 
   public <T> ClusterSupervisor start(
@@ -99,13 +101,13 @@ public final class QueryCluster implements AutoCloseable {
                 usual.name(), usual.discovery(), SEGMENTS, false, usual.startTimeout())))
             .with(new AdminOptions(adminPort, "127.0.0.1", Optional.of(BackupCluster.TOKEN), true))
             .named(name),
-        new SupervisedBean(
+        BeanBuilder.from(new SupervisedBean(
                 entity.name(),
                 type,
                 1,
                 false,
                 false,
-                context -> InstanceFactory.of(() -> instances.apply(context)).create(context))
+                context -> InstanceFactory.of(() -> instances.apply(context)).create(context)))
             .withPolicy(new BeanPolicy(
                     BeanPolicy.DEFAULT.restart(),
                     BeanPolicy.DEFAULT.limit(),
@@ -113,10 +115,12 @@ public final class QueryCluster implements AutoCloseable {
                     Set.of(),
                     Optional.empty(),
                     RebalanceRule.WHEN_IDLE,
-                    Optional.empty())
+                    Optional.empty(),
+                    NodeLabels.NONE)
                 .withOnDemand(demand))
             .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version, adapters)
-                .orElseThrow()));
+                .orElseThrow())
+            .build());
   }
 
   /** Waits until the queries of a node use the index table, if it has one. */

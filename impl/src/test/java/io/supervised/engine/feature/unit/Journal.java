@@ -6,6 +6,7 @@ import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -15,7 +16,7 @@ import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.feature.unit.UnitHistory.Attempt;
@@ -35,13 +36,15 @@ import org.junit.platform.commons.support.ReflectionSupport;
 class Journal {
 
   static final String PREFIX = "journal/";
-  static final StateRules RULES =
-      StateRules.of(Journal.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();
+  static final StateRules RULES = StateRules.of(
+          Journal.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+      .orElseThrow();
   static final Codec CODEC = new Codec(
       AllowList.of(List.of(Journal.class), List.of()),
+      List.of(),
       Journal.class.getClassLoader(),
       100_000,
-      References.NONE);
+      NoReferences.INSTANCE);
   static final Method COORDINATE = method("coordinate", int.class);
   static final Method COORDINATE_ONCE = method("coordinateOnce", int.class);
   static final Method RUN_ALONE = method("runAlone", int.class);
@@ -88,10 +91,11 @@ class Journal {
         Integer.MAX_VALUE,
         Optional.of(type),
         Optional.empty());
-    return new SupervisedBean(
-            "journal", Journal.class, 1, false, false, InstanceFactory.of(instances))
+    return BeanBuilder.from(new SupervisedBean(
+            "journal", Journal.class, 1, false, false, InstanceFactory.of(instances)))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
-        .withState(RULES);
+        .withState(RULES)
+        .build();
   }
 
   @Creates

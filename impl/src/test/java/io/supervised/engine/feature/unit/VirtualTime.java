@@ -78,7 +78,7 @@ final class VirtualTime implements InstantSource {
     Executor pool = task -> after(random.nextInt(3), task);
     return new ChildThreads(
         "",
-        ThreadKind.PLATFORM,
+        ThreadKind.PLATFORM.makers(getClass().getClassLoader()),
         Optional.empty(),
         getClass().getClassLoader(),
         new ScheduledThreadPoolExecutor(0)) {

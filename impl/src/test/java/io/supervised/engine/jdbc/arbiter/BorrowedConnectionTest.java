@@ -61,11 +61,12 @@ class BorrowedConnectionTest {
     return new JdbcTieBreaker(
         () -> TestDatabase.sourceOf(() -> TestDatabase.overriding(pooled, "close", closing)),
         "shop",
-        SOON);
+        SOON,
+        true);
   }
 
   private Epoch storedPromise() throws Exception {
-    JdbcTieBreaker another = new JdbcTieBreaker(database::source, "shop", SOON);
+    JdbcTieBreaker another = new JdbcTieBreaker(database::source, "shop", SOON, true);
     return another.ask(row -> new TieBreakerVote(row, null)).row().promised();
   }
 }

@@ -10,6 +10,7 @@ import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Message.Accept;
 import io.supervised.engine.core.message.Message.Prepare;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -50,7 +51,7 @@ record ClusterHalf(int number, int size) {
     for (int i = 0; i < size; i++) {
       members.put(member(i).id(), new Enrolled(member(i), BASE, true));
     }
-    return new EpochRecord(ballot(round), members, Map.of());
+    return new EpochRecord(ballot(round), members, Map.of(), List.of(), Epoch.NONE);
   }
 
   private Member member(int i) {

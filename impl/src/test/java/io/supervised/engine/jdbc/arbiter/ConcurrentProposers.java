@@ -84,7 +84,7 @@ final class ConcurrentProposers implements AutoCloseable {
   }
 
   private static JdbcTieBreaker client(DataSource source, String cluster) {
-    return new JdbcTieBreaker(() -> source, cluster, SOON);
+    return new JdbcTieBreaker(() -> source, cluster, SOON, true);
   }
 
   private <V> List<V> both(Callable<V> one, Callable<V> other) throws Exception {

@@ -4,14 +4,16 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.core.member.EpochRecord;
@@ -46,9 +48,10 @@ class EvenSplitTest {
   private static final Duration AFTER_LEASE_EXPIRY = LEASE.plus(TimeFactor.seconds(10));
 
   private static final int CHILDREN = 12;
-  private static final SupervisedBean CARTS = SupervisedBean.of(
-          "cart", Object.class, InstanceFactory.of(Object::new))
-      .withInstances(CHILDREN);
+  private static final SupervisedBean CARTS = BeanBuilder.from(
+          SupervisedBean.of("cart", Object.class, InstanceFactory.of(Object::new)))
+      .withInstances(CHILDREN)
+      .build();
 
   private final List<NodePorts> places = FreeEndpoints.draw(2);
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
@@ -125,13 +128,15 @@ class EvenSplitTest {
         OptionalInt.empty(),
         false,
         false,
-        Optional.of(new JdbcTieBreaker(this::source, options.name(), SOON)));
+        Optional.of(new JdbcTieBreaker(this::source, options.name(), SOON, true)),
+        OwnershipOptions.DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
     Node node = Node.connect(new NodePlan(
         Configuration.defaults().in(options).with(ownership).named("half-" + number),
         List.of(CARTS),
         SupervisorListener.NONE,
         EvenSplitTest.class.getClassLoader(),
-        References.NONE,
+        NoReferences.INSTANCE,
         Subscriptions.NONE,
         new CarriedFields()));
     nodes.add(node);
@@ -146,7 +151,7 @@ class EvenSplitTest {
   }
 
   private EpochRecord decided() throws Exception {
-    return Optional.ofNullable(new JdbcTieBreaker(database::source, "halves-test", SOON)
+    return Optional.ofNullable(new JdbcTieBreaker(database::source, "halves-test", SOON, true)
             .ask(row -> new TieBreakerVote(row, null))
             .row()
             .accepted())

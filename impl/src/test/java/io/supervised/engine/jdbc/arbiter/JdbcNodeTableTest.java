@@ -56,7 +56,7 @@ class JdbcNodeTableTest {
   @Test
   void a_member_restores_dropped_tables() throws Exception {
     try (TestDatabase database = new TestDatabase()) {
-      NodeTable table = new JdbcNodeTable(database::source, "shop");
+      NodeTable table = new JdbcNodeTable(database::source, "shop", true);
       beat(table, A, 1, 7);
       database.execute("DROP TABLE supervised_nodes, supervised_generation");
       assertThatThrownBy(() -> beat(table, A, 2, 7)).isInstanceOf(SQLException.class);
@@ -65,7 +65,7 @@ class JdbcNodeTableTest {
   }
 
   private static void assertContract(DataSource source) throws Exception {
-    NodeTable table = new JdbcNodeTable(() -> source, "shop");
+    NodeTable table = new JdbcNodeTable(() -> source, "shop", true);
     assertThat(beat(table, A, 0, 0).generation()).isEqualTo(Epoch.NONE);
     for (int round = 1; round <= 5; round++) {
       int generation = round;
@@ -84,7 +84,7 @@ class JdbcNodeTableTest {
         .isInstanceOf(SQLException.class);
     assertThat(beat(table, A, 7, 5, row(B, 4)).rows()).as("renewed meanwhile").contains(row(B, 5));
     assertThat(beat(table, A, 8, 5, row(B, 5)).rows()).containsExactly(row(A, 8));
-    assertThat(beat(new JdbcNodeTable(() -> source, "Shop"), B, 1, 1).rows())
+    assertThat(beat(new JdbcNodeTable(() -> source, "Shop", true), B, 1, 1).rows())
         .containsExactly(row(B, 1));
     table.remove(A, TestTimeouts.START);
     assertThat(beat(table, B, 6, 5).rows()).containsExactly(row(B, 6));

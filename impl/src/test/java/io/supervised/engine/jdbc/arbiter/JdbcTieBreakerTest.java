@@ -35,7 +35,7 @@ class JdbcTieBreakerTest {
   private final JdbcTieBreaker tieBreaker = client();
 
   private JdbcTieBreaker client() {
-    return new JdbcTieBreaker(database::source, "shop", SOON);
+    return new JdbcTieBreaker(database::source, "shop", SOON, true);
   }
 
   TestDatabase createDatabase() {
@@ -121,7 +121,8 @@ class JdbcTieBreakerTest {
           throw new SQLException("no route to the database", "08001");
         }),
         "shop",
-        SOON);
+        SOON,
+        true);
     assertThatThrownBy(() -> lost.ask(row -> new TieBreakerVote(row, null)))
         .isInstanceOf(SQLException.class)
         .hasMessage("no route to the database");
@@ -136,7 +137,7 @@ class JdbcTieBreakerTest {
       }
       return database.connect();
     });
-    JdbcTieBreaker slow = new JdbcTieBreaker(() -> hanging, "shop", Duration.ofMillis(20));
+    JdbcTieBreaker slow = new JdbcTieBreaker(() -> hanging, "shop", Duration.ofMillis(20), true);
     for (int question = 0; question < 5; question++) {
       assertThatThrownBy(() -> slow.ask(row -> new TieBreakerVote(row, null)))
           .isInstanceOf(SQLTimeoutException.class);

@@ -30,8 +30,8 @@ class TieBreakerDatabaseServerTest {
         ConcurrentProposers nodes = new ConcurrentProposers()) {
       nodes.assertSameDecision(server.source());
       nodes.assertNoLostUpdate(server.source());
-      JdbcTieBreaker upper = new JdbcTieBreaker(server::source, "Prod", SOON);
-      JdbcTieBreaker lower = new JdbcTieBreaker(server::source, "prod", SOON);
+      JdbcTieBreaker upper = new JdbcTieBreaker(server::source, "Prod", SOON, true);
+      JdbcTieBreaker lower = new JdbcTieBreaker(server::source, "prod", SOON, true);
       upper.ask(row -> TieBreakerVote.on(row, LARGE_HALF.prepare(7)));
       upper.ask(row -> TieBreakerVote.on(row, LARGE_HALF.accept(7)));
       lower.ask(row -> TieBreakerVote.on(row, HALF.prepare(3)));
@@ -44,8 +44,9 @@ class TieBreakerDatabaseServerTest {
   void a_hanging_server_times_out_and_is_used_again_once_it_resumes(DatabaseKind kind)
       throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
-      JdbcTieBreaker asking = new JdbcTieBreaker(server::source, "shop", Duration.ofMillis(500));
-      new JdbcTieBreaker(server::source, "shop", SOON).check();
+      JdbcTieBreaker asking =
+          new JdbcTieBreaker(server::source, "shop", Duration.ofMillis(500), true);
+      new JdbcTieBreaker(server::source, "shop", SOON, true).check();
       server.hang(true);
       for (int question = 0; question < 4; question++) {
         assertThatThrownBy(() -> promised(asking))

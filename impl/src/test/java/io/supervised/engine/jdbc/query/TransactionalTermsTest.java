@@ -89,7 +89,7 @@ class TransactionalTermsTest {
     DataSource source = TestDatabase.sourceOf(() -> transaction == null
         ? database.getConnection()
         : TestDatabase.overriding(transaction, "close", open -> {}));
-    Store store = DatabaseStore.in(() -> source, "shop", 4, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> source, "shop", 4, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, TestTimeouts.SOON));
     IndexTable.addTo(store, List.of(ORDER), type -> false);
     store.open("a", key -> 0);

@@ -134,7 +134,11 @@ class DatabaseFailoverTest {
 
   private Store store() {
     return DatabaseStore.in(
-            database::source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC())
+            database::source,
+            nodes.options().name(),
+            nodes.options().segments(),
+            Clock.systemUTC(),
+            true)
         .with(new FailurePolicy(true, SOON));
   }
 

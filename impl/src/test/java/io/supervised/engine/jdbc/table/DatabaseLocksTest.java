@@ -240,7 +240,7 @@ class DatabaseLocksTest {
   }
 
   private Store start(String cluster, Map<String, byte[]> memory) {
-    Store store = DatabaseStore.in(() -> source, cluster, 64, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> source, cluster, 64, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, Duration.ofSeconds(5)));
     store.open("a");
     store.start(memory::forEach, memory::get);
@@ -249,12 +249,12 @@ class DatabaseLocksTest {
   }
 
   private static StoreLocation.Opened open(DataSource from, String cluster) {
-    return new DatabaseLocation(() -> from, new Origin(cluster, 64))
+    return new DatabaseLocation(() -> from, new Origin(cluster, 64), true)
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
   }
 
   private static TransactionalRows rows(DataSource from, String cluster) {
-    return DatabaseStore.in(() -> from, cluster, 64, Clock.systemUTC())
+    return DatabaseStore.in(() -> from, cluster, 64, Clock.systemUTC(), true)
         .transactionalRows()
         .orElseThrow();
   }

@@ -108,7 +108,7 @@ class DatabaseRecoveryTest {
             return real.proceed();
           });
       Store store =
-          DatabaseStore.in(() -> contended, "shop", 64, Clock.systemUTC()).with(LONG_TIMEOUT);
+          DatabaseStore.in(() -> contended, "shop", 64, Clock.systemUTC(), true).with(LONG_TIMEOUT);
       stores.add(store);
       assertThat(store.open("b")).containsKey("cart");
     } while (untilDeadlock.get() <= 0);
@@ -282,7 +282,7 @@ class DatabaseRecoveryTest {
       calls.add(operation.getName());
       return real.proceed();
     });
-    StoreBackend table = new DatabaseLocation(() -> counted, new Origin("shop", 64))
+    StoreBackend table = new DatabaseLocation(() -> counted, new Origin("shop", 64), true)
         .open("a", LONG_TIMEOUT, new SpillFile(Path.of("unused")))
         .backend();
     table.write(List.of(EntryChange.write("cart", OLD), EntryChange.write("bill", OLD)));
@@ -306,7 +306,8 @@ class DatabaseRecoveryTest {
   }
 
   private Store start(DataSource from, FailurePolicy policy) {
-    Store store = DatabaseStore.in(() -> from, "shop", 64, Clock.systemUTC()).with(policy);
+    Store store =
+        DatabaseStore.in(() -> from, "shop", 64, Clock.systemUTC(), true).with(policy);
     stores.add(store);
     store.open("a");
     store.start(memory::forEach, memory::get);
@@ -315,6 +316,7 @@ class DatabaseRecoveryTest {
   }
 
   private Map<String, byte[]> stored() {
-    return DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC()).open("reader");
+    return DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC(), true)
+        .open("reader");
   }
 }

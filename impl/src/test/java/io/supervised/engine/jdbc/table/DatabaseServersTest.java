@@ -50,7 +50,8 @@ class DatabaseServersTest {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       Store one = store(server);
       one.open("a");
-      one.startAndCatchUp(entries::forEach);
+      one.start(entries::forEach, _ -> null);
+      one.catchUp();
       one.write("large", TestFrames.running(1)).toCompletableFuture().get();
       one.write("\u0004cart-7", TestFrames.running(1)).toCompletableFuture().get();
       one.close();
@@ -144,7 +145,7 @@ class DatabaseServersTest {
   private static TransactionalRows enlisted(Connection transaction) throws SQLException {
     transaction.setAutoCommit(false);
     DataSource source = Intercepted.only(transaction);
-    return DatabaseStore.in(() -> source, "shop", 64, Clock.systemUTC())
+    return DatabaseStore.in(() -> source, "shop", 64, Clock.systemUTC(), true)
         .transactionalRows()
         .orElseThrow();
   }
@@ -156,7 +157,8 @@ class DatabaseServersTest {
     Store store =
         store(server).with(new FailurePolicy(true, Duration.ofSeconds(1), Duration.ofSeconds(3)));
     store.open("a");
-    store.startAndCatchUp(none -> {});
+    store.start(none -> {}, _ -> null);
+    store.catchUp();
     try (Connection transaction = server.source().getConnection()) {
       enlisted(transaction).updateInTransaction("order", TestFrames.running(4));
       var unused = store.write("order", TestFrames.running(5));
@@ -185,6 +187,6 @@ class DatabaseServersTest {
   }
 
   private static Store store(DatabaseServer server) {
-    return DatabaseStore.in(server::source, "shop", 64, Clock.systemUTC());
+    return DatabaseStore.in(server::source, "shop", 64, Clock.systemUTC(), true);
   }
 }

@@ -36,8 +36,10 @@ class DatabaseStoreTest {
     Store other = store("shop", 64);
     one.open("a");
     other.open("b");
-    one.startAndCatchUp(present -> present.accept("cart", NEW));
-    other.startAndCatchUp(present -> present.accept("cart", OLD));
+    one.start(present -> present.accept("cart", NEW), _ -> null);
+    one.catchUp();
+    other.start(present -> present.accept("cart", OLD), _ -> null);
+    other.catchUp();
     other.write("bill", OLD).toCompletableFuture().get();
     one.write("bill", NEW).toCompletableFuture().get();
     one.close();
@@ -59,7 +61,8 @@ class DatabaseStoreTest {
   void clusters_that_share_a_table_are_isolated() {
     Store shop = store("shop", 64);
     shop.open("a");
-    shop.startAndCatchUp(present -> present.accept("cart", OLD));
+    shop.start(present -> present.accept("cart", OLD), _ -> null);
+    shop.catchUp();
     shop.close();
     assertThat(store("Shop", 64).open("a")).isEmpty();
     assertThatThrownBy(() -> store("shop", 256).open("a"))
@@ -75,13 +78,14 @@ class DatabaseStoreTest {
         },
         "shop",
         64,
-        Clock.systemUTC());
+        Clock.systemUTC(),
+        true);
     assertThatThrownBy(() -> lost.open("a"))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("no data source 'orders'");
   }
 
   private Store store(String cluster, int segments) {
-    return DatabaseStore.in(database::source, cluster, segments, Clock.systemUTC());
+    return DatabaseStore.in(database::source, cluster, segments, Clock.systemUTC(), true);
   }
 }

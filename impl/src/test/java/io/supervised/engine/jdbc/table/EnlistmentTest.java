@@ -28,7 +28,7 @@ class EnlistmentTest {
 
   @BeforeEach
   void createRow() throws SQLException {
-    store = DatabaseStore.in(database::source, "shop", 4, Clock.systemUTC());
+    store = DatabaseStore.in(database::source, "shop", 4, Clock.systemUTC(), true);
     store.open("a");
     committed = store.transactionalRows().orElseThrow();
     assertThat(committed.replace("order", null, TestFrames.running(1))).isTrue();
@@ -73,7 +73,7 @@ class EnlistmentTest {
 
   private static boolean update(Connection handle) throws SQLException {
     DataSource source = TestDatabase.sourceOf(() -> handle);
-    return DatabaseStore.in(() -> source, "shop", 4, Clock.systemUTC())
+    return DatabaseStore.in(() -> source, "shop", 4, Clock.systemUTC(), true)
         .transactionalRows()
         .orElseThrow()
         .updateInTransaction("order", TestFrames.running(2));

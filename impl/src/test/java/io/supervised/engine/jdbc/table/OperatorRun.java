@@ -230,18 +230,20 @@ final class OperatorRun implements AutoCloseable {
 
   /** One has another number of segments, one another policy and one another cluster name; one that has no database would be refused. */
   private void startOtherNodes() throws Exception {
-    Store lenient =
-        DatabaseStore.in(database::source, "shop", StoredRegistry.SEGMENTS, Clock.systemUTC());
-    Store foreign =
-        DatabaseStore.in(database::source, "Shop", StoredRegistry.SEGMENTS, Clock.systemUTC());
+    Store lenient = DatabaseStore.in(
+        database::source, "shop", StoredRegistry.SEGMENTS, Clock.systemUTC(), true);
+    Store foreign = DatabaseStore.in(
+        database::source, "Shop", StoredRegistry.SEGMENTS, Clock.systemUTC(), true);
     for (Store other : List.of(lenient, foreign)) {
       other.open("b");
-      other.startAndCatchUp(none -> {});
+      other.start(none -> {}, _ -> null);
+      other.catchUp();
       other.close();
     }
     if (!tableDamaged) {
-      assertThatThrownBy(() ->
-              DatabaseStore.in(database::source, "shop", 8, Clock.systemUTC()).open("b"))
+      assertThatThrownBy(
+              () -> DatabaseStore.in(database::source, "shop", 8, Clock.systemUTC(), true)
+                  .open("b"))
           .hasMessageContaining("SUPV00422");
       assertThat(node.store.database().orElseThrow().isSoleCopy(TestTimeouts.SOON))
           .isTrue();

@@ -80,9 +80,10 @@ class PoolIsolationTest {
         returned.close();
       });
     });
-    TableBackend table = (TableBackend) new DatabaseLocation(() -> pool, new Origin("shop", 64))
-        .open("a", new FailurePolicy(false, SOON), new SpillFile(Path.of("unused")))
-        .backend();
+    TableBackend table =
+        (TableBackend) new DatabaseLocation(() -> pool, new Origin("shop", 64), true)
+            .open("a", new FailurePolicy(false, SOON), new SpillFile(Path.of("unused")))
+            .backend();
     table.write(List.of(EntryChange.write("cart", TestFrames.running(1))));
     return table;
   }

@@ -249,7 +249,8 @@ class RollbackDetectorTest {
   }
 
   private StoreLocation.Opened open(FailurePolicy policy) {
-    DatabaseLocation location = new DatabaseLocation(database::source, new Origin("shop", 64));
+    DatabaseLocation location =
+        new DatabaseLocation(database::source, new Origin("shop", 64), true);
     location.indexBy(key -> 0);
     return location.open("node", policy, new SpillFile(Path.of("unused")));
   }

@@ -101,8 +101,8 @@ class StoreFaultsTest {
       try (TestDatabase database = new TestDatabase()) {
         DataSource faulty = Intercepted.of(DataSource.class, database.source(), run);
         run.execute(
-            new DatabaseLocation(database::source, ORIGIN),
-            new DatabaseLocation(() -> faulty, ORIGIN));
+            new DatabaseLocation(database::source, ORIGIN, true),
+            new DatabaseLocation(() -> faulty, ORIGIN, true));
       }
     });
   }
@@ -115,7 +115,7 @@ class StoreFaultsTest {
         new ReleasedTable(database.source()).write(Map.of("cart-0", passivated(1)));
         migrate(database.source(), database.source());
         run.archive(
-            new DatabaseLocation(database::source, ORIGIN),
+            new DatabaseLocation(database::source, ORIGIN, true),
             Intercepted.of(DataSource.class, database.source(), run));
       }
     });
@@ -129,7 +129,7 @@ class StoreFaultsTest {
       try (TestDatabase database = new TestDatabase()) {
         new ReleasedTable(database.source()).write(entries);
         migrate(Intercepted.of(DataSource.class, database.source(), run), database.source());
-        DatabaseLocation healthy = new DatabaseLocation(database::source, ORIGIN);
+        DatabaseLocation healthy = new DatabaseLocation(database::source, ORIGIN, true);
         assertThat(Run.read(healthy)).containsOnlyKeys("active");
         assertThat(healthy
                 .open("reader", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")))
@@ -261,9 +261,9 @@ class StoreFaultsTest {
       Map<String, byte[]> confirmed = new HashMap<>(Map.of("cart-0", passivated(1)));
       Store store;
       try {
-        store = start(new DatabaseLocation(() -> faulty, ORIGIN));
+        store = start(new DatabaseLocation(() -> faulty, ORIGIN, true));
       } catch (StartupException refused) {
-        store = start(new DatabaseLocation(() -> faulty, ORIGIN));
+        store = start(new DatabaseLocation(() -> faulty, ORIGIN, true));
       }
       try {
         EntryArchive archive = store.archive().orElseThrow();

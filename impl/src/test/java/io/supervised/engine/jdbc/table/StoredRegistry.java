@@ -41,7 +41,7 @@ final class StoredRegistry implements AutoCloseable {
   /** Starts as the first node of a cluster does. */
   StoredRegistry(DataSource source) {
     this.source = source;
-    store = DatabaseStore.in(() -> source, ORIGIN.cluster(), SEGMENTS, Clock.systemUTC())
+    store = DatabaseStore.in(() -> source, ORIGIN.cluster(), SEGMENTS, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, SOON));
     store.open("a", StoredRegistry::segmentOf);
     memory.putAll(store.load((key, entry) -> {}));

@@ -517,10 +517,12 @@ class TableArchiveTest {
   }
 
   private Store start(DataSource source, FailurePolicy policy) {
-    Store store = DatabaseStore.in(() -> source, "shop", 64, Clock.systemUTC()).with(policy);
+    Store store =
+        DatabaseStore.in(() -> source, "shop", 64, Clock.systemUTC(), true).with(policy);
     stores.add(store);
     store.open("a", key -> RegistryKey.segment(RegistryKey.childOf(key)).orElse(SEGMENT));
-    store.startAndCatchUp(none -> {});
+    store.start(none -> {}, _ -> null);
+    store.catchUp();
     return store;
   }
 }

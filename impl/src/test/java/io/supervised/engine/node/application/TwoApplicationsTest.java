@@ -11,6 +11,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.jdbc.table.DatabaseStore;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.Configurations;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.engine.testing.StoredCounter;
@@ -101,9 +102,10 @@ class TwoApplicationsTest {
   @Test
   void a_client_joins() {
     PlacementOptions placement = new PlacementOptions(Set.of(), Set.of("shop"));
-    nodes.start(configuration("shop", unnamed).with(placement), counter);
-    assertThat(
-            nodes.start(configuration("web", unnamed).with(placement), counter).nodes())
+    nodes.start(Configurations.with(configuration("shop", unnamed), placement), counter);
+    assertThat(nodes
+            .start(Configurations.with(configuration("web", unnamed), placement), counter)
+            .nodes())
         .hasSize(2);
   }
 
@@ -130,8 +132,8 @@ class TwoApplicationsTest {
   void a_database_refuses_another_application() {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    ClusterOptions table = unnamed.with(
-        DatabaseStore.in(() -> database, unnamed.name(), unnamed.segments(), Clock.systemUTC()));
+    ClusterOptions table = unnamed.with(DatabaseStore.in(
+        () -> database, unnamed.name(), unnamed.segments(), Clock.systemUTC(), true));
     increment("shop", table);
     assertThatThrownBy(() -> start("crm", table, lead))
         .hasMessageContainingAll("SUPV00074", "supervised_entry");

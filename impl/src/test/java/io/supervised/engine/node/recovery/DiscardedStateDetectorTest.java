@@ -7,10 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Token;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
@@ -65,9 +66,10 @@ class DiscardedStateDetectorTest {
       System::nanoTime);
   private final Codec codec = new Codec(
       AllowList.of(List.of(Purse.class), List.of()),
+      List.of(),
       DiscardedStateDetectorTest.class.getClassLoader(),
       100_000,
-      References.NONE);
+      NoReferences.INSTANCE);
   private final Map<String, byte[]> grid = new HashMap<>();
   private final DiscardedStateDetector states = new DiscardedStateDetector(
       new InMemory(), Map.of("purse", bean()), codec, events, (millis, task) -> timers.add(task));
@@ -114,11 +116,13 @@ class DiscardedStateDetectorTest {
   }
 
   private static SupervisedBean bean() {
-    return SupervisedBean.of("purse", Purse.class, self -> {
+    return BeanBuilder.from(SupervisedBean.of("purse", Purse.class, self -> {
           throw new IllegalStateException("nobody starts one here");
-        })
-        .withState(StateRules.of(Purse.class, Durability.EACH_CALL, Duration.ofSeconds(1), 2)
-            .orElseThrow());
+        }))
+        .withState(
+            StateRules.of(Purse.class, Durability.EACH_CALL, Duration.ofSeconds(1), 2, List.of())
+                .orElseThrow())
+        .build();
   }
 
   @AfterEach

@@ -8,6 +8,7 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -38,10 +39,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("nodes")
 class LinkedDirectoriesTest {
 
-  private static final SupervisedBean TICKETS = SupervisedBean.of(
-          "tickets", Tickets.class, InstanceFactory.of(Tickets::new))
-      .withState(
-          StateRules.of(Tickets.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+  private static final SupervisedBean TICKETS = BeanBuilder.from(
+          SupervisedBean.of("tickets", Tickets.class, InstanceFactory.of(Tickets::new)))
+      .withState(StateRules.of(Tickets.class, Durability.EACH_CALL, Duration.ZERO, 0, List.of())
+          .orElseThrow())
+      .build();
 
   private final TestNodes nodes = new TestNodes("linked-directories");
   private final LogCapture log = new LogCapture();
@@ -116,7 +118,7 @@ class LinkedDirectoriesTest {
     ClusterOptions options = nodes.options();
     Supplier<Store> chosen = () -> (inDatabase
             ? DatabaseStore.in(
-                database::source, options.name(), options.segments(), Clock.systemUTC())
+                database::source, options.name(), options.segments(), Clock.systemUTC(), true)
             : configured("chosen"))
         .insteadOf(configured("default"));
     ClusterSupervisor first = start("default");

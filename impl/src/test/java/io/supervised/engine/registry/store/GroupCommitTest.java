@@ -152,7 +152,8 @@ class GroupCommitTest {
 
   private Store store(DataSource source) {
     ClusterOptions options = nodes.options();
-    return DatabaseStore.in(() -> source, options.name(), options.segments(), Clock.systemUTC())
+    return DatabaseStore.in(
+            () -> source, options.name(), options.segments(), Clock.systemUTC(), true)
         .with(new FailurePolicy(true, SOON));
   }
 

@@ -10,6 +10,7 @@ import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.event.SupervisorEvent;
@@ -181,6 +182,7 @@ class LateHostTest implements SupervisorListener {
     ClusterSupervisor node = new ClusterSupervisor(
         TestNodes.configuration(options.with(store)).with(supervision).named(name),
         List.of(StoredCounter.bean(durability)),
+        Subscriptions.NONE,
         this,
         getClass().getClassLoader());
     nodes.register(node);

@@ -184,13 +184,14 @@ class StoreImportTest {
 
   private static void write(Store store, String node, Map<String, byte[]> stored) {
     store.open(node);
-    store.startAndCatchUp(stored::forEach);
+    store.start(stored::forEach, _ -> null);
+    store.catchUp();
     store.close();
   }
 
   private Store table(DataSource source) {
     return DatabaseStore.in(
-        () -> source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC());
+        () -> source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC(), true);
   }
 
   private Store journal(String disk) {

@@ -147,7 +147,7 @@ class StoreOutageTest {
 
   private Store store(DataSource source) {
     return DatabaseStore.in(
-        () -> source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC());
+        () -> source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC(), true);
   }
 
   private ClusterSupervisor start(String name, boolean refuse) {

@@ -10,6 +10,7 @@ import io.supervised.Durability;
 import io.supervised.Token;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -111,16 +112,17 @@ class StoredChildrenTest {
         usual.name(), usual.discovery(), usual.segments(), distributed, usual.startTimeout());
     Store store =
         Store.in(directory.resolve(disk), usual.name(), usual.segments(), false, Clock.systemUTC());
-    SupervisedBean counters = new SupervisedBean(
+    SupervisedBean counters = BeanBuilder.from(new SupervisedBean(
             "counter",
             StrictCounter.class,
             1,
             false,
             false,
-            self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self))
-        .withState(
-            StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-                .orElseThrow());
+            self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self)))
+        .withState(StateRules.of(
+                StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+            .orElseThrow())
+        .build();
     Configuration configuration = nodes.configuration();
     return nodes.start(configuration.in(options.with(store)).named(name), counters);
   }

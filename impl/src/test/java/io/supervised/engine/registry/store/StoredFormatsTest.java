@@ -122,7 +122,7 @@ class StoredFormatsTest {
     try (InputStream script = StoredFormatsTest.class.getResourceAsStream("/store/" + dump)) {
       database.execute(new String(script.readAllBytes(), UTF_8));
     }
-    return DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC())
+    return DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC(), true)
         .with(new FailurePolicy(true, Duration.ofSeconds(10)));
   }
 
@@ -133,7 +133,7 @@ class StoredFormatsTest {
       database.execute(
           "INSERT INTO supervised_entry (id, cluster_name, newness, content) VALUES"
               + " ('6570e209661e083381c24131efa102e33ee85875d10a94119bddd0d8d2043c0b', '#store', '1', X'00000001000000000000000c7769746e6573733a73686f7031')");
-      Store store = DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC())
+      Store store = DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC(), true)
           .with(new FailurePolicy(true, Duration.ofSeconds(10)));
 
       assertThat(store.open("a")).isEmpty();

@@ -11,6 +11,8 @@ import io.supervised.SupervisedException;
 import io.supervised.Token;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -108,7 +110,7 @@ final class StoredProcess {
       return Store.in(Path.of(where), CLUSTER, SEGMENTS, false, Clock.systemUTC());
     }
     DataSource database = TestDatabase.poolOf(() -> DriverManager.getConnection(where));
-    return DatabaseStore.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC());
+    return DatabaseStore.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC(), true);
   }
 
   private static ClusterSupervisor node(int number, Store store, int port) {
@@ -120,12 +122,15 @@ final class StoredProcess {
     InstanceFactory counters =
         self -> InstanceFactory.of(() -> new Counter(self)).create(self);
     StateRules eachCall = StateRules.of(
-            Counter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+            Counter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
         .orElseThrow();
     return new ClusterSupervisor(
         TestNodes.configuration(options.with(store)).with(OWNERSHIP).named("node-" + number),
-        List.of(new SupervisedBean("counter", Counter.class, 1, false, false, counters)
-            .withState(eachCall)),
+        List.of(BeanBuilder.from(
+                new SupervisedBean("counter", Counter.class, 1, false, false, counters))
+            .withState(eachCall)
+            .build()),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         StoredProcess.class.getClassLoader());
   }

@@ -18,6 +18,7 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -340,10 +341,12 @@ class MoveTest {
   private SupervisedBean bean(String name, int instances, boolean autoStart) {
     InstanceFactory factory =
         self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self);
-    return new SupervisedBean(name, StrictCounter.class, instances, false, autoStart, factory)
-        .withState(
-            StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-                .orElseThrow());
+    return BeanBuilder.from(
+            new SupervisedBean(name, StrictCounter.class, instances, false, autoStart, factory))
+        .withState(StateRules.of(
+                StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+            .orElseThrow())
+        .build();
   }
 
   private static List<Integer> sequence(int size) {

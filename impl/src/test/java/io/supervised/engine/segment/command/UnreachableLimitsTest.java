@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Strategy;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -59,10 +60,12 @@ class UnreachableLimitsTest {
 
   @Test
   void the_children_of_a_group_reach_a_limit_together() {
-    SupervisedBean pair = SupervisedBean.of("job", Object.class, InstanceFactory.of(Object::new))
+    SupervisedBean pair = BeanBuilder.from(
+            SupervisedBean.of("job", Object.class, InstanceFactory.of(Object::new)))
         .withInstances(2)
         .withPolicy(Policies.withGroupPosition(
-            BeanPolicy.DEFAULT, new GroupPosition("jobs", Strategy.ONE_FOR_ONE, 0)));
+            BeanPolicy.DEFAULT, new GroupPosition("jobs", Strategy.ONE_FOR_ONE, 0)))
+        .build();
     UnreachableLimits limits = new UnreachableLimits(RestartBackoff.DEFAULT, List.of(pair));
     limits.check(spec(Restart.PERMANENT, 13, 5000));
     assertThat(log.with("SUPV08823")).isEmpty();

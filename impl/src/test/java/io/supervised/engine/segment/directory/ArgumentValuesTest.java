@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.NoReferences;
 import io.supervised.engine.codec.allow.AllowList;
 import java.io.Serializable;
 import java.time.Duration;
@@ -25,9 +25,10 @@ class ArgumentValuesTest {
   private static Codec codec(List<String> allowed) {
     return new Codec(
         AllowList.of(List.of(), allowed),
+        List.of(),
         ArgumentValuesTest.class.getClassLoader(),
         1 << 20,
-        References.NONE);
+        NoReferences.INSTANCE);
   }
 
   private byte[] bytes(Object... arguments) {

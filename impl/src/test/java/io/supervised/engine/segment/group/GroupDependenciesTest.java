@@ -7,6 +7,7 @@ import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Strategy;
 import io.supervised.Token;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -132,8 +133,9 @@ class GroupDependenciesTest {
   }
 
   private static SupervisedBean bean(String name, int order) {
-    return SupervisedBean.of(name, Object.class, InstanceFactory.of(Object::new))
+    return BeanBuilder.from(SupervisedBean.of(name, Object.class, InstanceFactory.of(Object::new)))
         .withPolicy(Policies.withGroupPosition(
-            BeanPolicy.DEFAULT, new GroupPosition("g", Strategy.ONE_FOR_ALL, order)));
+            BeanPolicy.DEFAULT, new GroupPosition("g", Strategy.ONE_FOR_ALL, order)))
+        .build();
   }
 }

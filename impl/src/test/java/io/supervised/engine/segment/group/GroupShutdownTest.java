@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Strategy;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.Policies;
@@ -185,8 +186,9 @@ class GroupShutdownTest {
         log.add("-" + name);
       }
     };
-    return SupervisedBean.of(name, stage.getClass(), context -> instance)
+    return BeanBuilder.from(SupervisedBean.of(name, stage.getClass(), context -> instance))
         .withPolicy(Policies.withGroupPosition(
-            TestNodes.THREE_RESTARTS, new GroupPosition("pipeline", strategy, ALL.indexOf(name))));
+            TestNodes.THREE_RESTARTS, new GroupPosition("pipeline", strategy, ALL.indexOf(name))))
+        .build();
   }
 }

@@ -18,10 +18,12 @@ import io.supervised.Strategy;
 import io.supervised.Supervised;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.Policies;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -85,14 +87,16 @@ class GroupSupervisionTest {
         Set.of(),
         Optional.empty(),
         RebalanceRule.WHEN_IDLE,
-        Optional.empty());
+        Optional.empty(),
+        NodeLabels.NONE);
     InstanceFactory logged = context -> {
       log.add("+" + name);
       return logging(name, maker.get());
     };
-    return SupervisedBean.of(name, type, logged)
+    return BeanBuilder.from(SupervisedBean.of(name, type, logged))
         .withPolicy(
-            Policies.withGroupPosition(policy, new GroupPosition("pipeline", strategy, order)));
+            Policies.withGroupPosition(policy, new GroupPosition("pipeline", strategy, order)))
+        .build();
   }
 
   private Instance logging(String name, Stage stage) {
@@ -262,7 +266,8 @@ class GroupSupervisionTest {
   void beans_that_do_not_agree_on_their_group_are_refused_with_all_reasons() {
     SupervisedBean[] one = pipeline(Strategy.ONE_FOR_ALL);
     SupervisedBean[] other = pipeline(Strategy.REST_FOR_ONE);
-    assertThatThrownBy(() -> nodes.start("a", one[0].withInstances(99), other[1], other[2]))
+    assertThatThrownBy(() -> nodes.start(
+            "a", BeanBuilder.from(one[0]).withInstances(99).build(), other[1], other[2]))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("SUPV00046")
         .hasMessageContaining(

@@ -11,6 +11,8 @@ import io.supervised.Durability;
 import io.supervised.OverloadedException;
 import io.supervised.Stateful;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -115,12 +117,14 @@ class MemoryLimitTest {
     ClusterSupervisor node = new ClusterSupervisor(
         TestNodes.configuration(options).named(name),
         List.of(
-            new SupervisedBean(
-                    "ballast", Ballast.class, 0, false, false, InstanceFactory.of(Ballast::new))
-                .withState(
-                    StateRules.of(Ballast.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-                        .orElseThrow()),
+            BeanBuilder.from(new SupervisedBean(
+                    "ballast", Ballast.class, 0, false, false, InstanceFactory.of(Ballast::new)))
+                .withState(StateRules.of(
+                        Ballast.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+                    .orElseThrow())
+                .build(),
             StoredCounter.bean(Durability.EACH_CALL)),
+        Subscriptions.NONE,
         SupervisorListener.NONE,
         MemoryLimitTest.class.getClassLoader());
     node.start();

@@ -13,6 +13,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -94,19 +95,31 @@ class OnDemandTest {
 
   @BeforeEach
   void start_two_nodes() {
-    SupervisedBean bean = new SupervisedBean(
-            "basket", Basket.class, 1, false, false, InstanceFactory.of(() -> {
+    SupervisedBean bean = BeanBuilder.from(
+            new SupervisedBean("basket", Basket.class, 1, false, false, InstanceFactory.of(() -> {
               made.incrementAndGet();
               return new Basket();
-            }))
+            })))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-            Pattern.compile("cart-\\d+"), Optional.of(IDLE_TIMEOUT), false, Integer.MAX_VALUE)));
-    SupervisedBean diary = new SupervisedBean(
-            "diary", Diary.class, 1, false, false, InstanceFactory.of(Diary::new))
+            Pattern.compile("cart-\\d+"),
+            Optional.of(IDLE_TIMEOUT),
+            false,
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            Optional.empty())))
+        .build();
+    SupervisedBean diary = BeanBuilder.from(new SupervisedBean(
+            "diary", Diary.class, 1, false, false, InstanceFactory.of(Diary::new)))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-            Pattern.compile("diary-\\d+"), Optional.of(IDLE_TIMEOUT), true, Integer.MAX_VALUE)))
-        .withState(
-            StateRules.of(Diary.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
+            Pattern.compile("diary-\\d+"),
+            Optional.of(IDLE_TIMEOUT),
+            true,
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            Optional.empty())))
+        .withState(StateRules.of(Diary.class, Durability.HANDOFF, IDLE_TIMEOUT, 0, List.of())
+            .orElseThrow())
+        .build();
     a = nodes.start("a", ORDERS, bean, diary);
     b = nodes.start("b", ORDERS, bean, diary);
     await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
@@ -170,12 +183,19 @@ class OnDemandTest {
       activations.incrementAndGet();
       return new Bell();
     });
-    SupervisedBean bean = new SupervisedBean("bell", Bell.class, 1, false, false, bells)
+    SupervisedBean bean = BeanBuilder.from(
+            new SupervisedBean("bell", Bell.class, 1, false, false, bells))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-            Pattern.compile("bell"), Optional.of(IDLE_TIMEOUT), true, Integer.MAX_VALUE)))
+            Pattern.compile("bell"),
+            Optional.of(IDLE_TIMEOUT),
+            true,
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            Optional.empty())))
         .withCrons(List.of(new CronMethod(ring, OnDemandTest::nextRound, Missed.RUN_ONCE, "")))
-        .withState(
-            StateRules.of(Bell.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
+        .withState(StateRules.of(Bell.class, Durability.HANDOFF, IDLE_TIMEOUT, 0, List.of())
+            .orElseThrow())
+        .build();
     ClusterSupervisor c = nodes.start("c", ORDERS, bean);
     c.child(Bell.class, "bell").run(Bell::rung);
     await().atMost(SOON).untilAsserted(() -> assertThat(activations).hasValueGreaterThan(3));

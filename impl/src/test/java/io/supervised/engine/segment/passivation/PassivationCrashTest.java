@@ -10,6 +10,7 @@ import io.supervised.Keep;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -71,11 +72,17 @@ class PassivationCrashTest {
   }
 
   private static SupervisedBean bean(InstanceFactory factory) {
-    return new SupervisedBean("diary", Diary.class, 1, false, false, factory)
+    return BeanBuilder.from(new SupervisedBean("diary", Diary.class, 1, false, false, factory))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
-            Pattern.compile("diary-\\d+"), Optional.of(IDLE_TIMEOUT), true, Integer.MAX_VALUE)))
-        .withState(
-            StateRules.of(Diary.class, Durability.EACH_CALL, IDLE_TIMEOUT, 0).orElseThrow());
+            Pattern.compile("diary-\\d+"),
+            Optional.of(IDLE_TIMEOUT),
+            true,
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            Optional.empty())))
+        .withState(StateRules.of(Diary.class, Durability.EACH_CALL, IDLE_TIMEOUT, 0, List.of())
+            .orElseThrow())
+        .build();
   }
 
   private InstanceFactory.Instance diary(ChildContext self) throws Exception {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.RecordingBean;
@@ -50,7 +51,9 @@ class ApplicationRolloutTest {
   public static class Renamed {}
 
   private static SupervisedBean bean(String name, Class<?> type, Supplier<?> constructor) {
-    return SupervisedBean.of(name, type, InstanceFactory.of(constructor)).withInstances(CHILDREN);
+    return BeanBuilder.from(SupervisedBean.of(name, type, InstanceFactory.of(constructor)))
+        .withInstances(CHILDREN)
+        .build();
   }
 
   @AfterEach

@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.PlannedMove;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.Policies;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -39,7 +41,8 @@ class BusyChildrenTest {
       Set.of(IllegalStateException.class),
       Optional.empty(),
       RebalanceRule.WHEN_IDLE,
-      Optional.empty());
+      Optional.empty(),
+      NodeLabels.NONE);
 
   private static volatile CountDownLatch end = new CountDownLatch(1);
 
@@ -64,9 +67,10 @@ class BusyChildrenTest {
   }
 
   private static SupervisedBean workers(String name, RebalanceRule rule) {
-    return new SupervisedBean(
-            name, Worker.class, CHILDREN, false, true, InstanceFactory.of(Worker::new))
-        .withPolicy(Policies.withRebalance(SHORT_SHUTDOWN, rule));
+    return BeanBuilder.from(new SupervisedBean(
+            name, Worker.class, CHILDREN, false, true, InstanceFactory.of(Worker::new)))
+        .withPolicy(Policies.withRebalance(SHORT_SHUTDOWN, rule))
+        .build();
   }
 
   private static Stream<String> names(String bean) {

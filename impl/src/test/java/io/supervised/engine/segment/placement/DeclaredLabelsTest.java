@@ -15,6 +15,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.Strategy;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -24,6 +25,7 @@ import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.Configurations;
 import io.supervised.engine.testing.Desk;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
@@ -76,16 +78,17 @@ class DeclaredLabelsTest {
       instances.add(node);
       return new Renderer();
     });
-    return SupervisedBean.of(RENDERER, Renderer.class, factory)
+    return BeanBuilder.from(SupervisedBean.of(RENDERER, Renderer.class, factory))
         .withPolicy(policy)
-        .withState(StateRules.of(Renderer.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+        .withState(
+            StateRules.of(Renderer.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0, List.of())
+                .orElseThrow())
+        .build();
   }
 
   private Configuration node(String name, String... labels) {
-    return nodes
-        .configuration()
-        .with(new PlacementOptions(Set.of(labels), Set.of()))
+    return Configurations.with(
+            nodes.configuration(), new PlacementOptions(Set.of(labels), Set.of()))
         .named(name);
   }
 
@@ -216,8 +219,10 @@ class DeclaredLabelsTest {
 
   @Test
   void the_labels_hold_for_all_instances_and_for_started_children() {
-    ClusterSupervisor a = nodes.start(node("a"), renderer("a", GPU).withInstances(4));
-    nodes.start(node("b", "gpu"), renderer("b", GPU).withInstances(4));
+    ClusterSupervisor a = nodes.start(
+        node("a"), BeanBuilder.from(renderer("a", GPU)).withInstances(4).build());
+    nodes.start(
+        node("b", "gpu"), BeanBuilder.from(renderer("b", GPU)).withInstances(4).build());
     ChildSpec<Renderer> extra = ChildSpec.of(Renderer.class).named("extra").build();
     a.startChild(extra);
     Stream.of("renderer-0", "renderer-1", "renderer-2", "renderer-3", "extra")
@@ -250,8 +255,10 @@ class DeclaredLabelsTest {
   private SupervisedBean[] group(String node) {
     return new SupervisedBean[] {
       renderer(node, Policies.withGroupPosition(GPU, position(0))),
-      SupervisedBean.of("encoder", Encoder.class, InstanceFactory.of(Encoder::new))
+      BeanBuilder.from(
+              SupervisedBean.of("encoder", Encoder.class, InstanceFactory.of(Encoder::new)))
           .withPolicy(Policies.withGroupPosition(BeanPolicy.DEFAULT, position(1)))
+          .build()
     };
   }
 

@@ -11,6 +11,7 @@ import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -54,7 +55,9 @@ class MixedDeploymentTest {
   public static class Both {}
 
   private static SupervisedBean bean(String name, Class<?> type, Supplier<?> constructor) {
-    return SupervisedBean.of(name, type, InstanceFactory.of(constructor)).withInstances(CHILDREN);
+    return BeanBuilder.from(SupervisedBean.of(name, type, InstanceFactory.of(constructor)))
+        .withInstances(CHILDREN)
+        .build();
   }
 
   @AfterEach
@@ -111,7 +114,7 @@ class MixedDeploymentTest {
           });
       ClusterOptions plain = stored.options();
       ClusterOptions options = plain.with(
-          DatabaseStore.in(() -> source, plain.name(), plain.segments(), Clock.systemUTC())
+          DatabaseStore.in(() -> source, plain.name(), plain.segments(), Clock.systemUTC(), true)
               .with(new FailurePolicy(true, SOON)));
       stored.start(TestNodes.configuration(options).named("a"), OLD);
 

@@ -50,7 +50,8 @@ class JournalDirectoryTest {
   void a_written_entry_survives_a_kill_of_its_node() throws Exception {
     Store store = store("shop", 64);
     store.open("a");
-    store.startAndCatchUp(present -> present.accept("one", OLD));
+    store.start(present -> present.accept("one", OLD), _ -> null);
+    store.catchUp();
     store.write("one", NEW).toCompletableFuture().get();
     assertThat(opened("b")).containsOnly(Map.entry("one", NEW));
     store.close();
@@ -117,7 +118,8 @@ class JournalDirectoryTest {
       if (!afterTheStart) {
         Files.delete(large);
       }
-      store.startAndCatchUp(entries::forEach);
+      store.start(entries::forEach, _ -> null);
+      store.catchUp();
       Files.deleteIfExists(large);
 
       await().atMost(SOON).until(() -> opened("b").size() == entries.size());
@@ -133,7 +135,8 @@ class JournalDirectoryTest {
     Store store = store("shop", 64);
     store.open("a");
     try {
-      store.startAndCatchUp(entries::forEach);
+      store.start(entries::forEach, _ -> null);
+      store.catchUp();
       for (int sequence = 1; sequence <= 16; sequence++) {
         store
             .write("busy", TestEntries.state(1, sequence, new byte[1 << 20]))
@@ -163,7 +166,8 @@ class JournalDirectoryTest {
     Store store = Store.in(directory, "shop", 64, false, time.withZone(ZoneOffset.UTC));
     store.open("a");
     try {
-      store.startAndCatchUp(entries::forEach);
+      store.start(entries::forEach, _ -> null);
+      store.catchUp();
       assertThat(journals()).containsAll(before);
       now.set(due);
       await().atMost(SOON).until(() -> before.stream().allMatch(Files::notExists));
@@ -200,11 +204,14 @@ class JournalDirectoryTest {
   void intact_entries_after_damage_are_read_and_the_file_is_renamed() throws Exception {
     Store store = store("shop", 64);
     store.open("a");
-    store.startAndCatchUp(present -> {
-      present.accept("one", OLD);
-      present.accept("two", OLD);
-      present.accept("three", OLD);
-    });
+    store.start(
+        present -> {
+          present.accept("one", OLD);
+          present.accept("two", OLD);
+          present.accept("three", OLD);
+        },
+        _ -> null);
+    store.catchUp();
     store.close();
     Path journal = journals().get(0);
     byte[] bytes = Files.readAllBytes(journal);
@@ -251,7 +258,8 @@ class JournalDirectoryTest {
   private void runIncarnation(String node, Map<String, byte[]> entries) {
     Store store = store("shop", 64);
     store.open(node);
-    store.startAndCatchUp(entries::forEach);
+    store.start(entries::forEach, _ -> null);
+    store.catchUp();
     store.close();
   }
 

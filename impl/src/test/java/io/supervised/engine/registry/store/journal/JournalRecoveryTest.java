@@ -157,7 +157,8 @@ class JournalRecoveryTest {
   private Store start() {
     Store store = Store.in(directory, "shop", 64, false, Clock.systemUTC());
     store.open("a");
-    store.startAndCatchUp(CART::forEach);
+    store.start(CART::forEach, _ -> null);
+    store.catchUp();
     return store;
   }
 

@@ -32,7 +32,8 @@ class LenientDirectorySyncTest {
           FailurePolicy.DEFAULT,
           Clock.systemUTC());
       store.open("a");
-      store.startAndCatchUp(action -> {});
+      store.start(action -> {}, _ -> null);
+      store.catchUp();
       assertThat(store.write("cart", new byte[] {1})).succeedsWithin(SOON);
       assertThat(store.problems()).isEmpty();
       store.close();
