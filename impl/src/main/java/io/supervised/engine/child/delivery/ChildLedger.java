@@ -22,6 +22,7 @@ import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.spi.Inbox;
 import io.supervised.spi.Relay;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -274,7 +275,10 @@ public final class ChildLedger {
       if (!node.directory().isPossible(route.child(), target.type())) {
         throw LedgerLog.LOG.impossibleReceiver(route.child());
       }
-      return outgoing(withContext.apply(route, target.type()), message);
+      int capacity = target.type().isAnnotationPresent(Inbox.class)
+          ? Integer.MAX_VALUE
+          : rules().outboxCapacity();
+      return outgoing(withContext.apply(route, target.type()), message, capacity);
     });
   }
 
@@ -295,29 +299,31 @@ public final class ChildLedger {
     return ledger -> {
       context.checkAcceptsEvents();
       PendingMessage entry = events.next(ledger, new Route.ToObservers(tags), type, payload);
-      return events.counted(ledger.with(backlog -> enqueue(backlog, entry)), entry);
+      return events.counted(
+          ledger.with(backlog -> enqueue(backlog, entry, rules().outboxCapacity())), entry);
     };
   }
 
-  private UnaryOperator<Ledger> outgoing(Route route, Object message) {
+  private UnaryOperator<Ledger> outgoing(Route route, Object message, int capacity) {
     byte[] payload = values().write(message);
     String type = message.getClass().getName();
     Attempts first = Attempts.startingAt(Attempts.RELEASED, Attempts.Status.NOT_APPLIED);
     // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
     return ledger -> ledger.with(backlog -> enqueue(
         backlog,
-        new PendingMessage(nextId(), route, child.now().toEpochMilli(), type, payload, first)));
+        new PendingMessage(nextId(), route, child.now().toEpochMilli(), type, payload, first),
+        capacity));
   }
 
   /**
    * A receiver that fails must not exhaust the outbox, or fail the calls that also serve other receivers if an
    * {@code @Undeliverable} method can take the message.
    */
-  private Backlog enqueue(Backlog backlog, PendingMessage message) {
+  private Backlog enqueue(Backlog backlog, PendingMessage message, int capacity) {
     String receiver = message.receiver();
     Optional<Attempts> failing =
         backlog.nextTo(receiver, null).map(PendingMessage::attempts).filter(Attempts::hasFailed);
-    if (backlog.countTo(receiver) < rules().outboxCapacity()
+    if (backlog.countTo(receiver) < capacity
         && (failing.isEmpty() || backlog.bytesTo(receiver) < maxBytes() / 2)) {
       return bounded(backlog, message);
     }

@@ -17,6 +17,7 @@ import io.supervised.engine.child.unit.Verdict;
 import io.supervised.engine.feature.unique.ClaimingCall;
 import io.supervised.engine.feature.unique.UniqueValues;
 import io.supervised.engine.feature.unit.UnitProtocol.Phase;
+import io.supervised.spi.Inbox;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class ChildUnits implements ActivationPart {
   private final Coordinator coordinator;
   private final Participant participant;
 
+  /** Null unless the entity is an {@link Inbox}. */
+  private final @Nullable InboxReplies inbox;
+
   /** The keeper must be loaded. If its record has an intent, the mailbox is reserved. */
   ChildUnits(LiveChild child, StateKeeper keeper, NodeUnits node) {
     this.child = child;
@@ -51,7 +55,9 @@ public final class ChildUnits implements ActivationPart {
     this.decisions = new Decisions(child, keeper, node);
     this.values = new UniqueValues(child, keeper, decisions::whenApplied);
     this.coordinator = new Coordinator(child, keeper, node, decisions, values);
-    this.participant = new Participant(child, keeper, node, values);
+    this.inbox =
+        child.bean().type().isAnnotationPresent(Inbox.class) ? new InboxReplies(node) : null;
+    this.participant = new Participant(child, keeper, node, values, inbox);
   }
 
   /** Runs a call that joins a unit or begins one. */
@@ -94,6 +100,9 @@ public final class ChildUnits implements ActivationPart {
   @Override
   public void stopping() {
     coordinator.abortOnceOverdue();
+    if (inbox != null) {
+      inbox.stopping();
+    }
   }
 
   /** Has the node look after the lock and the decisions, if there are any. */
@@ -112,6 +121,9 @@ public final class ChildUnits implements ActivationPart {
   @Override
   public void written(Ledger ledger, WriteOutcome outcome) {
     decisions.written(ledger, outcome);
+    if (inbox != null && outcome.isSafe()) {
+      inbox.written(ledger);
+    }
     resume();
   }
 
@@ -156,6 +168,9 @@ public final class ChildUnits implements ActivationPart {
       case DECIDE ->
         UnitTask.submit(child, request.ifRefused(), () -> decide(id, request.participants()));
     };
+    if (inbox != null && request.kind() != UnitRequest.Kind.ASK) {
+      verdict = verdict.thenCompose(outcome -> inbox.whenHandled(id, outcome));
+    }
     return verdict.thenApplyAsync(Verdict::name, node::execute);
   }
 

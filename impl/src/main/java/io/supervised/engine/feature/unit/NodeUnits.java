@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -175,6 +176,12 @@ public final class NodeUnits {
   /** Runs a task after a pause; false if the node has stopped. */
   boolean later(Runnable task) {
     return threads.trySchedule(() -> threads.callbacks().execute(task), SWEEP_MILLIS) != null;
+  }
+
+  /** Runs a task that does not block after some milliseconds; null if the node has stopped. */
+  @Nullable
+  Future<?> schedule(long millis, Runnable task) {
+    return threads.trySchedule(task, millis);
   }
 
   /** One timer serves all entities, because most units end long before it is due. */

@@ -18,6 +18,7 @@ import io.supervised.engine.child.delivery.DeliveryContext;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.JoinedCall;
+import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.mailbox.Delivery;
@@ -56,6 +57,7 @@ final class Participant {
   private final StateKeeper keeper;
   private final NodeUnits node;
   private final UniqueValues values;
+  private final @Nullable InboxReplies inbox;
   private volatile @Nullable Hold hold;
 
   /** The scope of the joined call that runs, until an abort has been passed on to its entities. */
@@ -83,6 +85,9 @@ final class Participant {
 
     volatile boolean asking;
 
+    /** When the caller of the unit stops waiting, by {@link TaskClock#nanoTime}. That of an inherited lock is unknown. */
+    long deadline = TaskClock.current().nanoTime();
+
     /** Whether the entity had deleted itself before the unit, and still delivers its last messages. */
     final boolean ended;
 
@@ -96,12 +101,18 @@ final class Participant {
     }
   }
 
-  Participant(LiveChild child, StateKeeper keeper, NodeUnits node, UniqueValues values) {
+  Participant(
+      LiveChild child,
+      StateKeeper keeper,
+      NodeUnits node,
+      UniqueValues values,
+      @Nullable InboxReplies inbox) {
     this.child = child;
     this.context = child.commitContext();
     this.keeper = keeper;
     this.node = node;
     this.values = values;
+    this.inbox = inbox;
     UnitLock inherited = keeper.unitLock();
     if (inherited != null) {
       begin(inherited, 0);
@@ -233,6 +244,7 @@ final class Participant {
     }
     begin(lock, coordinates ? TimeUnit.MILLISECONDS.toNanos(joined.millisLeft()) : ASK_NANOS);
     requireNonNull(hold).tasks = context.markTasks();
+    requireNonNull(hold).deadline += TimeUnit.MILLISECONDS.toNanos(joined.millisLeft());
     return lock;
   }
 
@@ -314,6 +326,8 @@ final class Participant {
       }
     }
     resumeDeliveries();
+    long deadline = requireNonNull(hold).deadline;
+    List<PendingMessage> due = inbox != null && commit ? dueReminders() : List.of();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
     boolean neverExisted =
         absent || (lock.creates() && lock.isInherited() && child.isTerminating());
@@ -322,8 +336,18 @@ final class Participant {
     child.mailbox().cancelReservation();
     return write.thenApply(outcome -> {
       withdrawal.run();
+      if (inbox != null && outcome.isSafe()) {
+        inbox.committed(lock.id(), due, deadline);
+      }
       return outcome.isSafe();
     });
+  }
+
+  private List<PendingMessage> dueReminders() {
+    long now = child.now().toEpochMilli();
+    return keeper.ledger().get().backlog().all().stream()
+        .filter(entry -> entry.isReminder() && entry.nextAttempt() <= now)
+        .toList();
   }
 
   /** Prepares the delivery of the reminders and messages that the record has brought. */
