@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An entity that describes itself to operators, and offers them actions. The admin page and the commands
+ * An entity or {@linkplain WorkCatalog#item item} that describes itself to operators, and offers them actions. The admin page and the commands
  * {@code inspect} and {@code act} call these methods as an anonymous user, but pass their role annotations. They activate an entity, but create none.
  */
 public interface Operable {

@@ -13,6 +13,7 @@ import io.supervised.engine.admin.OperableRoutes;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.StateRoutes;
 import io.supervised.engine.admin.UnitRoutes;
+import io.supervised.engine.admin.WorkRoutes;
 import io.supervised.engine.admin.entity.EntityQueryRoute;
 import io.supervised.engine.admin.entity.EntityRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
@@ -21,6 +22,7 @@ import io.supervised.engine.admin.operator.ClusterUnits;
 import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.ReplicatedStates;
+import io.supervised.engine.admin.operator.WorkCatalogs;
 import io.supervised.engine.child.metrics.ClusterHistory;
 import io.supervised.engine.feature.outbox.NodeOutbox;
 import io.supervised.engine.node.Node;
@@ -30,7 +32,6 @@ import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
-import io.supervised.spi.LockCatalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +49,7 @@ final class AdminWiring {
       NodeSlot slot,
       RecentEvents events,
       NodeMeters meters,
-      Optional<LockCatalog> lockCatalog,
+      WorkCatalogs catalogs,
       Supplier<NodeHealth> health) {
     Configuration configuration = plan.configuration();
     ScopedSupervisor supervisor =
@@ -71,7 +72,7 @@ final class AdminWiring {
         formats,
         meters::lastBackup);
     LockRoutes locks = new LockRoutes(
-        lockCatalog,
+        catalogs.locks(),
         new ReplicatedStates(plan.beans(), parts.hosting.lookup, parts.children.stateCodec));
     JobRoutes jobs = new JobRoutes(operator);
     EntityRoutes entities = new EntityRoutes(
@@ -80,13 +81,14 @@ final class AdminWiring {
         supervisor::forceTermination,
         plan.beans(),
         configuration.supervisors().keySet());
-    OperableRoutes operables = new OperableRoutes(supervisor, plan.beans());
+    OperableRoutes operables = new OperableRoutes(supervisor, plan.beans(), catalogs.all());
     LibraryRules libraries = new LibraryRules(plan.beans());
     record Details(
         Optional<?> lock,
         List<?> jobs,
         Optional<?> didYouMean,
         Optional<?> operable,
+        Optional<?> item,
         Optional<String> terminationWarning) {}
     AdminRouteTable routes = AdminRoutes.of(
         context,
@@ -97,9 +99,11 @@ final class AdminWiring {
             jobs.of(child),
             entities.withId(child),
             Optional.of(true).filter(yes -> operables.isOperable(child)),
+            operables.item(child).map(found -> true),
             libraries.terminationWarning(child)));
     jobs.addTo(routes);
     operables.addTo(routes);
+    new WorkRoutes(catalogs.all()).addTo(routes);
     new DeliveryRoutes(operator, libraries, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor, formats, new ClusterHistory()).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);

@@ -8,7 +8,6 @@ import io.supervised.engine.admin.AdminEndpoint;
 import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.EventRecorder;
 import io.supervised.engine.admin.RecentEvents;
-import io.supervised.engine.admin.WorkRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.WorkCatalogs;
@@ -182,15 +181,8 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       JoinedNode member = joinOrReconnect(adminTls, startNanos);
       if (admin.isPresent()) {
         AdminRouteTable started = AdminWiring.routes(
-            plan,
-            member.node(),
-            member.operator(),
-            slot,
-            events,
-            meters,
-            catalogs.locks(),
-            this::health);
-        new WorkRoutes(catalogs.all()).addTo(started);
+            plan, member.node(), member.operator(), slot, events, meters, catalogs, this::health);
+
         routes.complete(started);
       }
       joined = true;

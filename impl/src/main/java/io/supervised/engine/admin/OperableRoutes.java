@@ -8,18 +8,26 @@ import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.spi.Operable;
+import io.supervised.spi.WorkCatalog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** The routes that show the view of an {@link Operable} entity, and pass an action to it. */
-public record OperableRoutes(Supervisor supervisor, List<SupervisedBean> beans) {
+/** The routes that show the view of an {@link Operable} entity or of an item of a {@link WorkCatalog}, and pass an action to it. */
+public record OperableRoutes(
+    Supervisor supervisor, List<SupervisedBean> beans, List<WorkCatalog> catalogs) {
 
   public void addTo(AdminRouteTable routes) {
     for (String child : AdminRoutes.CHILD_PATHS) {
       routes.report(child + "/inspect", this::inspect);
       routes.post(child + "/act", this::act, "name", "action");
     }
+  }
+
+  /** What a library serves under this name without an entity. It hides an entity of that name. */
+  public Optional<Operable> item(String child) {
+    return catalogs.stream().flatMap(catalog -> catalog.item(child).stream()).findFirst();
   }
 
   /** Decides by the full name, which may begin with that of a supervisor. */
@@ -32,7 +40,7 @@ public record OperableRoutes(Supervisor supervisor, List<SupervisedBean> beans) 
   }
 
   private Map<String, Object> inspect(Request request) {
-    Operable.OperatorView view = entityOf(request).operatorView();
+    Operable.OperatorView view = operableOf(request).operatorView();
     Map<String, Object> report = new LinkedHashMap<>(view.facts());
     report.put("actions", view.actions());
     report.put("rows", view.rows());
@@ -41,16 +49,20 @@ public record OperableRoutes(Supervisor supervisor, List<SupervisedBean> beans) 
 
   private Response act(Request request) {
     String action = request.required("action");
-    List<String> offered = entityOf(request).operatorView().actions();
+    List<String> offered = operableOf(request).operatorView().actions();
     if (!offered.contains(action)) {
       throw AdminLog.LOG.invalid("action", action, "one of " + offered);
     }
-    entityOf(request).performOperatorAction(action);
+    operableOf(request).performOperatorAction(action);
     return Response.of(Map.of("done", true));
   }
 
-  private Operable entityOf(Request request) {
+  private Operable operableOf(Request request) {
     String child = request.required("name");
+    return item(child).orElseGet(() -> entity(child));
+  }
+
+  private Operable entity(String child) {
     if (!isOperable(child)) {
       throw AdminLog.LOG.invalid("name", child, "that of an entity which implements Operable");
     }

@@ -106,22 +106,25 @@ async function refreshView(name) {
 export async function refreshChild() {
   const child = shown && await get('child', {name: shown});
   if (child && child.child === shown) {
+    const exists = child.exists && !child.item; // a library serves an item, which is no child
     const withoutChild = columns => columns.filter(column => column !== CHILD_COLUMN);
     byId('child-name').textContent = shown;
-    byId('child-why').textContent = (child.exists ? '' : 'There is no such child. ') + child.why;
-    update(byId('child-similar'), child.didYouMean, () => (child.didYouMean ?? []).flatMap(name => ['Did you mean ', link(name, () => openChild(name)), '? ']));
-    byId('child-existing').hidden = !child.exists;
+    byId('child-why').textContent = child.item ? '' : (exists ? '' : 'There is no such child. ') + child.why;
+    const similar = child.item ? [] : child.didYouMean ?? [];
+    update(byId('child-similar'), similar, () => similar.flatMap(name => ['Did you mean ', link(name, () => openChild(name)), '? ']));
+    byId('child-existing').hidden = !exists;
+    byId('child-history').hidden = Boolean(child.item);
     byId('child-scheduled').hidden = !child.jobs.length;
-    explained = child;
+    explained = child.item ? {} : child;
     showFacts();
     fill('child-jobs', withoutChild(JOB_COLUMNS), child.jobs);
     fill('child-events', withoutChild(EVENT_COLUMNS), child.events.reverse(), 'No events since this node joined');
-    if (!child.exists || !child.operable) {
+    if (!child.item && !(exists && child.operable)) {
       byId('child-view').hidden = true;
     } else if (!inspecting.has(shown)) {
       refreshView(shown);
     }
-    if (child.exists) {
+    if (exists) {
       refreshDeliveries(shown, openChild);
     } else {
       clearDeliveries();

@@ -114,8 +114,11 @@ public final class TestNodes implements AutoCloseable {
 
   /** Creates an unstarted node, which is closed with the others. */
   public ClusterSupervisor create(String name, CallOptions calls, SupervisedBean... beans) {
-    ClusterSupervisor node = node(
-        configuration(options).with(calls).named(name), List.of(beans), SupervisorListener.NONE);
+    return create(configuration(options).with(calls).named(name), beans);
+  }
+
+  public ClusterSupervisor create(Configuration configuration, SupervisedBean... beans) {
+    ClusterSupervisor node = node(configuration, List.of(beans), SupervisorListener.NONE);
     started.add(node);
     return node;
   }
@@ -135,8 +138,7 @@ public final class TestNodes implements AutoCloseable {
   }
 
   public ClusterSupervisor start(Configuration configuration, SupervisedBean... beans) {
-    ClusterSupervisor node = node(configuration, List.of(beans), SupervisorListener.NONE);
-    started.add(node);
+    ClusterSupervisor node = create(configuration, beans);
     node.start();
     return node;
   }
