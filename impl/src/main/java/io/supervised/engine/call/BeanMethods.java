@@ -10,6 +10,7 @@ import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.state.Rollout.Gap;
+import io.supervised.spi.Superseded;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
@@ -84,8 +85,12 @@ record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Lon
    * Whether a call may start an absent child of a bean. A reliable message may if any handler could create the child.
    */
   boolean mayStart(long type, long method, CallHeaders headers) {
-    if (!headers.mayCreate() || !accepts(type, method, headers)) {
+    if (!headers.mayCreate()) {
       return false;
+    } else if (!accepts(type, method, headers)) {
+      // Only the earlier release knows whether its method creates the child, which therefore moves
+      // there.
+      return types.contains(type) && bean.isAnnotationPresent(Superseded.class);
     } else if (type == RECORD_TYPE || !CreatingMethods.existIn(bean)) {
       return !Route.ToChild.isRelayed(headers.propagated());
     }

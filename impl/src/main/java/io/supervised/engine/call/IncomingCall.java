@@ -404,6 +404,11 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     return local.deliveries().values(bean).receivers();
   }
 
+  @Override
+  public boolean isForBean() {
+    return !RecordMethods.declares(calledMethod());
+  }
+
   /** Only the first read of a watch is a use. */
   @Override
   public boolean countsAsUse() {

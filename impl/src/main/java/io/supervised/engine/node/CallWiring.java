@@ -110,6 +110,7 @@ public final class CallWiring {
     new RolloutWiring(
             node.configuration,
             node.loop,
+            node.formats,
             node.lifecycle,
             children.host,
             hosting.segments,

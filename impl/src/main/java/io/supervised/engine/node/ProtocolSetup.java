@@ -111,6 +111,7 @@ final class ProtocolSetup {
     List<Set<String>> observed =
         durable.all().stream().map(DurableObservers.Observer::tags).toList();
     labels.add(Releases.label(plan.beans(), durable.types(), observed));
+    labels.addAll(Releases.supersededLabels(plan.beans()));
     if (plan.listener().watchesCluster()
         || !new ChildGroups(plan.beans()).children().isEmpty()) {
       labels.add(OBSERVER_LABEL);

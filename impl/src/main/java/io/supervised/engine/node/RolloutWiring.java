@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.codec.Codec;
@@ -28,6 +29,7 @@ import java.util.concurrent.Executor;
 record RolloutWiring(
     Configuration configuration,
     EventLoop loop,
+    FormatGate formats,
     NodeLifecycle lifecycle,
     ChildHost host,
     SegmentHost segments,
@@ -38,6 +40,7 @@ record RolloutWiring(
       ChildOperations own, List<DeclaredChild> declared, AddedChildren added, Executor internal) {
     ClusterRollout rollout = new ClusterRollout(
         loop::state,
+        formats,
         configuration.placement(),
         own,
         internal,

@@ -37,6 +37,7 @@ import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.metrics.LatencyHistogram;
+import io.supervised.spi.Superseded;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -63,6 +64,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
   private final LogContext log;
   private final Creation creation;
   private final Mailbox mailbox;
+  private final @Nullable Superseded superseded;
   private final RunningCalls running = new RunningCalls();
   private final AsyncResults results = new AsyncResults();
   private final @Nullable RecentCalls recent; // if they are counted
@@ -82,6 +84,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     this.host = host;
     this.log = log;
     this.creation = creation;
+    this.superseded = child.bean().type().getAnnotation(Superseded.class);
     this.lastUse = host.timerClock().nanoTime();
     this.recent = host.countsCalls() ? host.metrics().newActivation(child.bean().name()) : null;
     this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
@@ -288,6 +291,12 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
       call.refuse(call.joins() == null ? Refusal.NOT_HERE : Refusal.CONFLICT);
     } else if (!child.hasRunPermit()) {
       call.refuse(Refusal.NO_LEASE);
+    } else if (isLeftToEarlierRelease(call)) {
+      // The next activation could not continue an attempt that has already locked this one.
+      call.refuse(
+          call.joins() != null && child.committing().isLocked()
+              ? Refusal.CONFLICT
+              : Refusal.NOT_HERE);
     } else if (host.isStoreRefusing() && needsStore(call)) {
       call.refuse(Refusal.NO_STORE);
     } else if (creation.refuses(call)) {
@@ -299,6 +308,13 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     } else {
       perform(call, instance, onNodeThread);
     }
+  }
+
+  private boolean isLeftToEarlierRelease(Delivery call) {
+    return superseded != null
+        && call.isForBean()
+        && host.rollout()
+            .leavesToEarlierRelease(child.plan().name(), bean().name(), superseded.level());
   }
 
   private boolean waitsForTermination(Delivery call) {

@@ -50,6 +50,11 @@ public interface Delivery {
     return identity() != null || method().isPresent();
   }
 
+  /** Whether it is a call, message or reminder for a method of the bean, which may be unknown to this release. */
+  default boolean isForBean() {
+    return hasCaller() || background() == Background.DELIVERY;
+  }
+
   /** The children that are blocked until it returns, as in {@link CallChains#current}. */
   default List<String> chain() {
     return List.of();

@@ -40,6 +40,14 @@ public interface Rollout {
     return false;
   }
 
+  /**
+   * Whether the cluster is below the level of a {@link io.supervised.spi.Superseded} child, so that this node must run none of its
+   * work. Then starts to move it to the earlier release, if that takes children. May block.
+   */
+  default boolean leavesToEarlierRelease(String child, String bean, int level) {
+    return false;
+  }
+
   /** Whether the caller runs another release than this node; for a stored value, whether any member does. Never blocks. */
   default boolean isForeign(@Nullable UUID caller) {
     return false;

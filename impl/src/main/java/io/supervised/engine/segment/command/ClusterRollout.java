@@ -2,11 +2,13 @@ package io.supervised.engine.segment.command;
 
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.segment.OperationLog;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterRollout implements Rollout {
 
   private final Supplier<State> state;
+  private final FormatGate formats;
   private final PlacementOptions placement;
   private final ReleaseMoves moves;
   private final Executor executor;
@@ -58,6 +62,7 @@ public final class ClusterRollout implements Rollout {
     final Set<Offer> offers = ConcurrentHashMap.newKeySet();
     final Set<String> boundChildren = ConcurrentHashMap.newKeySet();
     final Map<String, Boolean> rolledBack = new ConcurrentHashMap<>();
+    final Set<String> strandedBeans = ConcurrentHashMap.newKeySet();
 
     Membership(List<Member> members) {
       this.members = members;
@@ -70,12 +75,14 @@ public final class ClusterRollout implements Rollout {
   /** {@code precedes} tells whether one release first ran before another. It may block. */
   public ClusterRollout(
       Supplier<State> state,
+      FormatGate formats,
       PlacementOptions placement,
       ChildOperations operations,
       Executor executor,
       BiPredicate<String, String> precedes) {
     this.precedes = precedes;
     this.state = state;
+    this.formats = formats;
     this.placement = placement;
     this.moves = new ReleaseMoves(operations);
     this.executor = executor;
@@ -135,6 +142,15 @@ public final class ClusterRollout implements Rollout {
   @Override
   public boolean relocate(String child, String bean, int version) {
     return moving.contains(child) || new Choice(child, bean).relocate(version);
+  }
+
+  @Override
+  public boolean leavesToEarlierRelease(String child, String bean, int level) {
+    if (formats.allows(level)) {
+      return false;
+    }
+    new Choice(child, bean).passToEarlier(level);
+    return true;
   }
 
   @Override
@@ -265,6 +281,22 @@ public final class ClusterRollout implements Rollout {
       }
     }
 
+    /** No visit counts, because only the earlier release can run the child. That finds this one among the visited. */
+    void passToEarlier(int level) {
+      Predicate<Member> earlier =
+          member -> FormatLevels.of(member) < level && !Releases.supersedes(member, bean);
+      if (others(known.members).noneMatch(earlier) && known.strandedBeans.add(bean)) {
+        OperationLog.LOG.noEarlierRelease(bean, level);
+      }
+
+      List<Member> targets = others(taking).filter(earlier).toList();
+      if (!targets.isEmpty() && !moving.contains(child) && !known.boundChildren.contains(child)) {
+        movableConstraint()
+            .filter(constraint -> targets.stream().noneMatch(to -> leadsTo(constraint, to)))
+            .ifPresent(constraint -> move(targets.getFirst(), constraint, Set.of(own)));
+      }
+    }
+
     /** Throws if the child moves to the release of one of these members, or is on its way there. */
     private void moveToAny(Stream<Member> members, String what) {
       List<Member> targets = members
@@ -344,8 +376,13 @@ public final class ClusterRollout implements Rollout {
     }
 
     private void move(Member target, String constraint) {
+      move(target, constraint, Set.of());
+    }
+
+    private void move(Member target, String constraint, Set<String> excluded) {
       String release = Releases.of(target);
       Set<String> visited = visited(constraint);
+      visited.addAll(excluded);
       visited.add(release);
       ReleaseVisit visit =
           new ReleaseVisit(ranks.indexOf(release), visited, ReleaseVisit.formerOf(constraint));

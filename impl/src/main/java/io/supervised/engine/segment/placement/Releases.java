@@ -11,6 +11,7 @@ import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.reflect.JdkTypes;
 import io.supervised.engine.codec.reflect.SignatureClosure;
 import io.supervised.engine.core.member.Member;
+import io.supervised.spi.Superseded;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +33,22 @@ public final class Releases {
 
   static final String PREFIX = "supervised.contracts:";
 
+  private static final String SUPERSEDES = "supervised.supersedes:";
+
   private Releases() {}
+
+  /** The labels of the {@link Superseded} beans. They tell a node that is pinned to a lower format level from an earlier release. */
+  public static List<String> supersededLabels(List<SupervisedBean> beans) {
+    return beans.stream()
+        .filter(bean -> bean.type().isAnnotationPresent(Superseded.class))
+        .map(bean -> SUPERSEDES + bean.name())
+        .toList();
+  }
+
+  /** Whether a member lacks the former behaviour of a bean. */
+  public static boolean supersedes(Member member, String bean) {
+    return member.labels().contains(SUPERSEDES + bean);
+  }
 
   /**
    * The label of a node. It covers the declarations that decide what the node understands, and no code.
@@ -42,7 +58,7 @@ public final class Releases {
    */
   public static String label(
       List<SupervisedBean> beans, Collection<Type> events, Collection<Set<String>> observers) {
-    Set<String> facts = new TreeSet<>();
+    Set<String> facts = new TreeSet<>(supersededLabels(beans));
     beans.forEach(bean -> SignatureClosure.ignoringMissingClasses(() -> describe(bean, facts)));
     observers.forEach(tags -> facts.add(new TreeSet<>(tags).toString()));
     Stream.of(
