@@ -20,7 +20,11 @@ import java.util.stream.Stream;
 final class EnclosingHandlers {
 
   private static final Set<Class<?>> LIBRARY =
-      Set.of(EnclosingHandlers.class, Replay.class, Steps.class);
+      Set.of(EnclosingHandlers.class, OperationMatcher.class, Replay.class, Steps.class);
+
+  /** The classes that invoke the application's code. */
+  private static final Set<Class<?>> INVOKERS =
+      Set.of(Replay.class, ReplayControl.class, StepAttempts.class);
 
   private static final String STEPS = "io/supervised/workflow/Steps.";
 
@@ -43,7 +47,7 @@ final class EnclosingHandlers {
   private final List<StackFrame> frames = StackWalker.getInstance(
           StackWalker.Option.RETAIN_CLASS_REFERENCE)
       .walk(all -> all.dropWhile(frame -> LIBRARY.contains(frame.getDeclaringClass()))
-          .takeWhile(frame -> frame.getDeclaringClass() != Replay.class)
+          .takeWhile(frame -> !INVOKERS.contains(frame.getDeclaringClass()))
           .filter(frame -> frame.getDeclaringClass().getClassLoader() != null)
           .toList());
 
@@ -69,7 +73,7 @@ final class EnclosingHandlers {
 
   /**
    * The place whose handler of {@link WorkflowFailure} has a step for its effect alone, and then ends the run. An error would
-   * pass that step or cut it off. A handler that uses the result of its step, or after which the run goes on, is an
+   * pass that step or cut it off. A handler that uses the result of its step, or after which the run continues, is an
    * alternative.
    */
   Optional<String> skippedUndo(ClassLoader loader) {

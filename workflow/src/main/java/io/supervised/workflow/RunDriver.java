@@ -128,7 +128,7 @@ final class RunDriver {
     Operation before = journal.pending();
     Replay replay = replay(
         self.id(), journal, due == null || (due.kind == Kind.UNIT) != inUnit ? null : due, null);
-    boolean attempted = replay.attempted;
+    boolean attempted = replay.attempts.attempted;
     if (attempted) {
       replay = afterAttempt(journal, requireNonNull(due), replay);
     }
@@ -137,7 +137,7 @@ final class RunDriver {
     }
     if (attempted && inUnit) {
       inboxUnread = true;
-      replay.ending = null; // whoever sees the end must also see the unit at its entities
+      replay.ending = null; // a caller that sees the end must also see the unit at its entities
     }
     conclude(journal, replay);
   }
@@ -145,9 +145,9 @@ final class RunDriver {
   /** Finds the next operation by a new replay, so the code never sees more of a step than its record. */
   private Replay afterAttempt(Journal journal, Operation step, Replay attempt) throws Exception {
     unattempted = null;
-    StuckException fault = attempt.fault;
-    if (attempt.rollback != null) {
-      throw attempt.rollback;
+    StuckException fault = attempt.control.fault;
+    if (attempt.attempts.rollback != null) {
+      throw attempt.attempts.rollback;
     } else if (fault != null && step.kind == Kind.UNIT) {
       throw fault;
     } else if (fault != null) {
@@ -155,7 +155,7 @@ final class RunDriver {
     }
     readInbox(journal, false);
     clearDoubt(journal);
-    return replay(self.id(), journal, null, attempt.changes);
+    return replay(self.id(), journal, null, attempt.attempts.changes);
   }
 
   void rolledBack(Journal journal, boolean inUnit, Throwable cause) {
@@ -237,7 +237,8 @@ final class RunDriver {
   @Nullable
   String check(byte[] exported) {
     List<?> parts = (List<?>) values.codec().decode(exported);
-    StuckException fault = replay((String) parts.get(0), (Journal) parts.get(1), null, null).fault;
+    StuckException fault =
+        replay((String) parts.get(0), (Journal) parts.get(1), null, null).control.fault;
     return fault == null ? null : fault.getMessage();
   }
 
@@ -261,14 +262,14 @@ final class RunDriver {
         journal.context, () -> activation.runGuarded(replay::checkAccess, () -> replay.play(code)));
     if (replay.foundMovedOperations) {
       return replay(id, journal, due, changes);
-    } else if (replay.fault == null && journal.cancelledAt == null) {
-      replay.fault = fields.stream()
+    } else if (replay.control.fault == null && journal.cancelledAt == null) {
+      replay.control.fault = fields.stream()
           .filter(field -> !form.apply(field).equals(before.get(field)))
           .findFirst()
           .map(Messages::changedField)
           .orElse(null);
     }
-    if (replay.fault != null && replay.overruledCancellation) {
+    if (replay.control.fault != null && replay.overruledCancellation) {
       journal.recordCancellation(now()); // a run that cannot complete can still be cancelled
       return replay(id, journal, null, null);
     }
@@ -309,7 +310,7 @@ final class RunDriver {
   }
 
   private void conclude(Journal journal, Replay replay) {
-    StuckException fault = replay.fault;
+    StuckException fault = replay.control.fault;
     if (fault != null) {
       block(journal, fault);
     } else if (replay.ending == null) {

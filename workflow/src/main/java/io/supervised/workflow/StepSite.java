@@ -24,7 +24,8 @@ record StepSite(
     @Nullable String unreadable) {
 
   private static final StepSite UNKNOWN = new StepSite(ExpectedType.ANY, null, null);
-  private static final Set<Class<?>> LIBRARY = Set.of(StepSite.class, Replay.class, Steps.class);
+  private static final Set<Class<?>> LIBRARY =
+      Set.of(StepSite.class, StepAttempts.class, Replay.class, Steps.class);
 
   /** Each lambda expression has a class of its own. */
   private static final ClassValue<AtomicReference<StepSite>> BY_BODY = new ClassValue<>() {
