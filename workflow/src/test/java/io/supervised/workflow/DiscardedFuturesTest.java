@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The steps that would count as done although their future can fail, and the right ones that resemble them. */
@@ -56,9 +57,13 @@ class DiscardedFuturesTest {
   }
 
   private void assertRefused(Consumer<Steps> code) {
+    assertRefused("send()", code);
+  }
+
+  private void assertRefused(String called, Consumer<Steps> code) {
     assertThat(play(code).blockage)
         .asString()
-        .contains("SUPV08725", "send()", "DiscardedFuturesTest.java:");
+        .contains("SUPV08725", called, "DiscardedFuturesTest.java:");
     assertThat(sent).isZero();
   }
 
@@ -101,6 +106,47 @@ class DiscardedFuturesTest {
       public void run(String key) {
         send(key);
       }
+    }));
+  }
+
+  @Test
+  void the_futures_of_a_stream_are_found_if_nothing_reads_them() {
+    assertRefused(
+        "map()",
+        steps -> steps.run("list", key -> {
+          var _ = RECEIVERS.stream().map(this::send).toList();
+        }));
+    assertRefused(
+        "map()",
+        steps -> steps.call(
+            "size",
+            key -> RECEIVERS.stream()
+                .map(to -> send(key + to))
+                .collect(Collectors.toList())
+                .size()));
+  }
+
+  @Test
+  void the_futures_of_a_stream_may_be_awaited_in_any_way() {
+    assertRuns(steps -> steps.call("list", key -> {
+      List<CompletableFuture<String>> all = RECEIVERS.stream().map(this::send).toList();
+      all.forEach(CompletableFuture::join);
+      return all.size();
+    }));
+    assertRuns(steps -> steps.run(
+        "array",
+        key -> CompletableFuture.allOf(
+                RECEIVERS.stream().map(this::send).toArray(CompletableFuture[]::new))
+            .join()));
+    assertRuns(steps -> steps.run("collector", key -> {
+      var _ = RECEIVERS.stream()
+          .map(this::send)
+          .collect(Collectors.mapping(CompletableFuture::join, Collectors.toList()));
+    }));
+    assertRuns(steps -> steps.run("flush", key -> {
+      Producer producer = new Producer();
+      var _ = RECEIVERS.stream().map(to -> producer.add(key + to)).toList();
+      producer.flush();
     }));
   }
 

@@ -1,16 +1,21 @@
 package io.supervised.workflow;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.AcceptUnsafe;
 import io.supervised.cdi.hazard.CodeInspection;
 import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +34,7 @@ class LoopsAtDeploymentTest {
 
   abstract static class Base extends Workflow<Order, Order> {
     static final Set<String> REGIONS = Set.of("north", "south");
+    static final List<LocalDate> DATES = List.of(LocalDate.EPOCH, LocalDate.MAX);
 
     @Override
     protected Order run(Steps steps, Order order) {
@@ -70,6 +76,26 @@ class LoopsAtDeploymentTest {
       }
     }
 
+    class GroupedByEnum extends Base {
+      @Override
+      void act(Steps steps, Order order) {
+        DATES.stream()
+            .collect(groupingBy(LocalDate::getDayOfWeek))
+            .forEach((day, dates) -> step(steps, day));
+      }
+    }
+
+    class MappedByEnum extends Base {
+      @Override
+      void act(Steps steps, Order order) {
+        Map<DayOfWeek, Integer> counts = DATES.stream()
+            .collect(toMap(date -> date.plusDays(1).getDayOfWeek(), date -> 1, Integer::sum));
+        for (DayOfWeek day : counts.keySet()) {
+          step(steps, day);
+        }
+      }
+    }
+
     class Constant extends Base {
       @Override
       void act(Steps steps, Order order) {
@@ -99,6 +125,21 @@ class LoopsAtDeploymentTest {
         for (String region : new TreeSet<>(REGIONS)) {
           step(steps, region);
         }
+      }
+    }
+
+    class Grouped extends Base {
+      @Override
+      void act(Steps steps, Order order) {
+        DATES.stream()
+            .collect(groupingBy(LocalDate::getDayOfWeek, TreeMap::new, toList()))
+            .forEach((day, dates) -> step(steps, day));
+        DATES.stream()
+            .collect(groupingBy(date -> date.getDayOfWeek().name()))
+            .forEach((day, dates) -> step(steps, day));
+        DATES.stream()
+            .collect(toMap(LocalDate::toString, LocalDate::getDayOfWeek))
+            .forEach((date, day) -> step(steps, date));
       }
     }
 

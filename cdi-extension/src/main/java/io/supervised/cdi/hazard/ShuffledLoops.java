@@ -3,6 +3,7 @@ package io.supervised.cdi.hazard;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.hazard.ValueFlow.Value;
 import io.supervised.engine.base.stub.MemberUse.Kind;
+import io.supervised.engine.base.stub.MemberUse.Step;
 import io.supervised.engine.base.stub.MethodCode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -15,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -92,12 +94,27 @@ record ShuffledLoops(CallGraph graph, Class<?> workflow, ValueFlow flow, StepSea
           || (call.name().equals("of") && call.operands() > (call.owner() == Map.class ? 2 : 1));
     } else if (call.name().equals("collect")) {
       return ValueFlow.operand(call, 1)
-          .anyMatch(collector -> collector.step().member().matches("toUnmodifiable(Set|Map).*"));
+          .flatMap(flow::producer)
+          .anyMatch(collector ->
+              collector.name().matches("toUnmodifiable(Set|Map)") || hashesEnums(collector));
     }
     return call.step().owner().startsWith("java/util/")
         && call.owner() != EnumSet.class
         && call.name().matches(VIEW)
         && areShuffled(ValueFlow.operand(call, 0), ofEnums, seen);
+  }
+
+  /** Without a factory for its map, which is an additional operand, such a collector fills a {@code HashMap}. */
+  private static boolean hashesEnums(Site collector) {
+    return collector.owner() == Collectors.class
+        && collector.operands()
+            <= Map.of("groupingBy", 2, "toMap", 3).getOrDefault(collector.name(), -1)
+        && ValueFlow.operand(collector, 0).anyMatch(key -> key.is(Kind.LAMBDA) && returnsEnum(key));
+  }
+
+  private static boolean returnsEnum(Value function) {
+    String result = function.step().member().replaceAll(".*\\)(L(.*);|.*)", "$2");
+    return CallGraph.ownerOf(function.in(), new Step(Kind.OTHER, result, "", 0)).isEnum();
   }
 
   private boolean isShuffled(Field field, Set<Value> seen) {

@@ -44,6 +44,10 @@ public final class DiscardedFutures {
   private static final String TAKES_CALLBACK =
       ".*(Runnable|Callable|Supplier|Consumer|Callback|Listener|Handler);.*\\).*";
 
+  /** The methods of a stream or a collection that do not look at its elements, and the collectors that do not. */
+  private static final String IGNORES_ELEMENTS =
+      "java/util/[\\w/]*\\.(toList|toSet|toArray|count|size|isEmpty)\\(\\).*";
+
   /**
    * A call whose future is discarded.
    *
@@ -52,7 +56,7 @@ public final class DiscardedFutures {
    */
   public record Finding(String called, StackTraceElement place) {}
 
-  /** A finding, the internal name of the called class, and whether a callback can report the outcome. */
+  /** A finding, the internal name of the called class if it is known, and whether a callback can report the outcome. */
   private record Candidate(Finding finding, String owner, boolean notifies) {}
 
   private final Class<?> type;
@@ -91,7 +95,7 @@ public final class DiscardedFutures {
         .filter(each -> !(waits && each.notifies))
         // A producer of messages can wait for all that it has sent.
         .filter(each -> Stream.of(".flush()V", ".commitTransaction()V")
-            .noneMatch(wait -> invoked.contains(each.owner + wait)))
+            .noneMatch(wait -> invoked.stream().anyMatch(call -> call.endsWith(each.owner + wait))))
         .map(Candidate::finding)
         .toList();
   }
@@ -133,6 +137,8 @@ public final class DiscardedFutures {
         if (returnsFuture(call.desc) && !isChained(call) && isLost(call, takers, new HashSet<>())) {
           boolean notifies = !takers.of(call).isEmpty() || call.desc.matches(TAKES_CALLBACK);
           add(method.name, call, call.owner, call.name, notifies);
+        } else if (mapsToFutures(call) && isUnread(call, takers)) {
+          add(method.name, call, "", call.name, true);
         }
         follow(call.owner, call.name, call.desc);
       }
@@ -152,6 +158,32 @@ public final class DiscardedFutures {
             .allMatch(taker -> taker.getValue()
                 && isChained(taker.getKey())
                 && isLost(taker.getKey(), takers, seen));
+  }
+
+  private boolean mapsToFutures(MethodInsnNode call) {
+    return call.owner.startsWith("java/util/stream/")
+        && call.name.matches("map|mapToObj")
+        && previous(call) instanceof InvokeDynamicInsnNode function
+        && MethodCode.lambdaBody(function) != null
+        && function.bsmArgs[2] instanceof Type type
+        && returnsFuture(type.getDescriptor())
+        && Stream.of(type.getArgumentTypes())
+            .noneMatch(each -> each.getSort() == Type.OBJECT && isFuture(each.getInternalName()));
+  }
+
+  /** Whether the elements of a stream or a collection are at most collected and counted. */
+  private static boolean isUnread(AbstractInsnNode origin, Takers takers) {
+    return takers.of(origin).keySet().stream()
+        .allMatch(taker -> taker instanceof MethodInsnNode call
+            && MethodCode.invoked(call.name.equals("collect") ? previous(call) : call)
+                .matches(IGNORES_ELEMENTS)
+            && (Type.getReturnType(call.desc).getSort() < Type.ARRAY || isUnread(call, takers)));
+  }
+
+  /** Skips labels and line numbers. */
+  private static AbstractInsnNode previous(AbstractInsnNode at) {
+    AbstractInsnNode before = at.getPrevious();
+    return before.getOpcode() < 0 ? previous(before) : before;
   }
 
   private boolean isChained(AbstractInsnNode at) {
