@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * The latest unacknowledged write for each name. The acknowledgement of a version settles all earlier writes of that
@@ -41,6 +42,11 @@ public final class InFlightWrites {
 
   public void clear() {
     latest.clear();
+  }
+
+  /** Forgets all other writes. */
+  public void retain(Predicate<ChildEntry> awaited) {
+    latest.values().removeIf(awaited.negate());
   }
 
   public boolean isEmpty() {

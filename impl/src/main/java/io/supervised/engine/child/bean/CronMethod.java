@@ -17,6 +17,7 @@ import java.util.Optional;
 public record CronMethod(
     Method method, TickSchedule schedule, Cron.Missed missed, String expression) {
   private static final char SEPARATOR = ' ';
+  private static final String WAITING = "#waiting";
 
   /** The tolerated clock skew. If a clock is further ahead, ticks run twice; if less, none runs for the duration of the skew. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
@@ -49,7 +50,15 @@ public record CronMethod(
 
   /** The key of the time at which a tick last had to wait for its turn. No method has such a name. */
   public String waitingKey() {
-    return name() + "#waiting";
+    return name() + WAITING;
+  }
+
+  /** Whether a tick of any method has had to wait, and has not run since. */
+  public static boolean hasWaitingTick(Map<String, Instant> ticks) {
+    return ticks.entrySet().stream()
+        .anyMatch(tick -> tick.getKey().endsWith(WAITING)
+            && tick.getValue()
+                .isAfter(ticks.getOrDefault(tick.getKey().replace(WAITING, ""), Instant.MIN)));
   }
 
   /** The name of the method in the key of a tick. */

@@ -23,6 +23,14 @@ public record OwedRun(HostedChild child, String method) {
     return dueIn(ticks, method).filter(due -> JobPause.since(ticks, method).isEmpty());
   }
 
+  /** Whether the ticks leave a run of any method to the next activation, as a waiting cron tick does too. */
+  public static boolean isIn(Map<String, Instant> ticks) {
+    return CronMethod.hasWaitingTick(ticks)
+        || ticks.keySet().stream()
+            .anyMatch(key -> key.endsWith(DUE)
+                && dueIn(ticks, key.substring(0, key.length() - DUE.length())).isPresent());
+  }
+
   /** Completes with whether all members know. An entry accepts only a time that follows the previous one. */
   CompletionStage<Boolean> record(Instant time) {
     Instant due = time.truncatedTo(ChronoUnit.MILLIS); // as the entry stores it

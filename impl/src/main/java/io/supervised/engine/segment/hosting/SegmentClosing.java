@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.child.timer.OwedRun;
 import io.supervised.engine.segment.InFlightWrites;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -70,7 +71,7 @@ final class SegmentClosing {
     releaseIfWritten();
     if (leaving) {
       closings++;
-      scheduleUnlessReopened(ENTRY_WRITE_TIMEOUT_MILLIS, this::stopWaitingForReports);
+      scheduleUnlessReopened(ENTRY_WRITE_TIMEOUT_MILLIS, () -> stopWaitingForReports(mayWrite));
       scheduleUnlessReopened(stateWriteTimeout.toMillis(), this::release);
     }
   }
@@ -96,14 +97,12 @@ final class SegmentClosing {
   }
 
   /**
-   * Stops waiting for reports. A late report costs less than a child that runs nowhere, but a late state costs more.
+   * Stops waiting for reports. A late report costs less than a child that runs nowhere, but a late state costs more. So does
+   * a late record of a due run, which the next holder would skip.
    */
-  private void stopWaitingForReports() {
-    if (states.areDone()) {
-      release();
-    } else {
-      writes.clear();
-    }
+  private void stopWaitingForReports(boolean mayWrite) {
+    writes.retain(entry -> mayWrite && OwedRun.isIn(entry.history().ticks()));
+    releaseIfWritten();
   }
 
   private void release() {
