@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -320,6 +321,7 @@ class LostChangesTest {
     private long sum;
     private transient @Nullable String label;
     private @Nullable Scheduled flush;
+    private final AtomicReference<Object> scale = new AtomicReference<>();
 
     @Inject
     Meter(Journal journal) {
@@ -380,6 +382,22 @@ class LostChangesTest {
     @ReadOnly
     String lazyLabel() {
       return label == null ? (label = "sum " + sum) : label;
+    }
+
+    /** What Lombok generates for {@code @Getter(lazy = true) private final String scale}. */
+    public String getScale() {
+      Object value = scale.get();
+      if (value == null) {
+        synchronized (scale) {
+          value = scale.get();
+          if (value == null) {
+            String actualValue = System.getProperty("file.encoding");
+            value = actualValue == null ? scale : actualValue;
+            scale.set(value);
+          }
+        }
+      }
+      return (String) (value == scale ? null : value);
     }
 
     @ReadOnly
