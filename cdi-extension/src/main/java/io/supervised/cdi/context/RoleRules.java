@@ -79,7 +79,7 @@ final class RoleRules {
         .orElseGet(() -> ofMethod(bean, method));
   }
 
-  /** A lookup usually precedes a call, so whoever may call a method of the application may also look its entity up. */
+  /** A lookup usually precedes a call, so a user who may call a method of the application may also look its entity up. */
   static Rule ofAccess(Class<?> bean, Access access) {
     Optional<Method> defining = definingMethodAmong(Declarations.typesOf(bean).stream());
     if (defining.isPresent()) {

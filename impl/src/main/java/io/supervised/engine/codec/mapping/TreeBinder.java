@@ -57,7 +57,6 @@ public final class TreeBinder {
       StateSerialization serialization,
       boolean edited,
       Map<ObjectBinder.PlanKey, ObjectBinder.Plan> plans) {
-
     this.edited = edited;
     this.carried = serialization.codec().carried();
     this.objects = new ObjectBinder(this, schema, serialization, edited, plans);

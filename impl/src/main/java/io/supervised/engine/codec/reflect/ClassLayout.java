@@ -90,7 +90,7 @@ public final class ClassLayout {
 
   /** The fields that a class and its superclasses declare as {@link Removed}. */
   public static List<String> removedFields(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, at -> at != null, Class::getSuperclass)
+    return hierarchy(type).stream()
         .flatMap(at -> Stream.ofNullable(at.getAnnotation(Removed.class)))
         .flatMap(removed -> Stream.of(removed.value()))
         .toList();
