@@ -146,6 +146,16 @@ class ArchivedChildrenTest {
   }
 
   @Test
+  void a_passivated_child_leaves_the_heap_before_it_is_archived() {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+
+    await()
+        .atMost(SOON)
+        .until(() -> RegistryInspector.areEvicted(a.slot.current().orElseThrow(), NAMES));
+  }
+
+  @Test
   void a_wake_up_and_a_creation_each_take_one_lookup() {
     ClusterSupervisor a = start("a", true);
     countTo(1, a);
