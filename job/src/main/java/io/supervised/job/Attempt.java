@@ -2,54 +2,38 @@ package io.supervised.job;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.Child;
-import io.supervised.NoSuchChildException;
-import io.supervised.NotExecutedException;
 import io.supervised.SerializationException;
 import io.supervised.SupervisedException;
-import io.supervised.job.Protocol.Assignment;
-import io.supervised.job.Protocol.AttemptResult;
-import io.supervised.job.Protocol.Permit;
-import io.supervised.job.Protocol.Verdict;
+import io.supervised.job.core.Exchange.Event;
+import io.supervised.job.core.Exchange.Notice;
+import io.supervised.job.core.Reply.Grant;
+import io.supervised.job.core.Value;
+import io.supervised.job.owner.Micros;
+import io.supervised.job.owner.Payload;
+import io.supervised.job.owner.QueueRequests;
 import io.supervised.spi.Failures;
 import io.supervised.spi.HandlerCall;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Uses one permit on its worker: claims the job, runs the handler, and reports the verdict to the job. Thread-safe. */
+/** Uses one permit on its worker: runs the handler, and returns the verdict. Thread-safe. */
 final class Attempt implements JobContext {
-
-  /** Most attempts end sooner, and so save the calls of a watch. */
-  private static final long WATCH_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** For which a handler may clean up after its interrupt without being reported. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private static final Duration WATCH_TIMEOUT = Duration.ofDays(1);
   private static final Duration UNREADABLE_DELAY = Duration.ofSeconds(30);
   private static final long RETRY_MILLIS = 200;
-
-  /** A job that stays unreachable must not keep its permit from the others. */
-  private static final int CLAIM_TRIES = 3;
-
-  /** A worker that stops has little time, and one without quorum cannot succeed. */
-  private static final int LAST_TRIES = 2;
-
-  /** What has become of the job. */
-  enum Outcome {
-    /** It no longer waits in its turn. */
-    DONE,
-    /** It may still wait there, because this worker stops. */
-    RETURNED,
-    /** It may still wait there, but should let other jobs go first. */
-    UNREACHABLE
-  }
 
   /** Why the worker has interrupted the handler. */
   private enum Interruption {
@@ -59,10 +43,17 @@ final class Attempt implements JobContext {
 
   private final WorkerContext worker;
   private final QueueDefinition queue;
-  private final Permit permit;
   private final JobValues values;
-  private final Child<JobEntity> job;
-  private volatile @Nullable Assignment assignment;
+  private final QueueRequests owner;
+
+  /** Passes a notice to the queue, and returns a latch that opens when the queue has committed it. */
+  private final Function<Notice, CountDownLatch> tell;
+
+  private final Grant grant;
+
+  /** That of the submission. */
+  private volatile List<String> context = List.of();
+
   private volatile @Nullable Integer percent;
   private volatile @Nullable Interruption interruption;
 
@@ -78,20 +69,29 @@ final class Attempt implements JobContext {
   /** Whether the handler has returned a result that cannot be stored, which a further attempt would not change. */
   private boolean unwritable;
 
-  /** Completes when the job has no further use for this attempt. */
-  private @Nullable CompletableFuture<?> watch;
+  /** Whether it holds the {@linkplain WorkerContext#trial trial} of its node. */
+  private final AtomicBoolean onTrial = new AtomicBoolean();
 
-  Attempt(WorkerContext worker, QueueDefinition queue, Permit permit) {
+  /** Null until it has told the queue that it has outlasted its probation. */
+  private @Nullable CountDownLatch survival;
+
+  Attempt(
+      WorkerContext worker,
+      QueueDefinition queue,
+      JobValues values,
+      QueueRequests owner,
+      Function<Notice, CountDownLatch> tell,
+      Grant grant) {
     this.worker = worker;
     this.queue = queue;
-    this.permit = permit;
-    this.values = JobValues.of(worker.supervisor(), queue.handler());
-    this.job =
-        worker.supervisor().entities(JobEntity.class).child(permit.candidate().job());
+    this.values = values;
+    this.owner = owner;
+    this.tell = tell;
+    this.grant = grant;
   }
 
-  Permit permit() {
-    return permit;
+  Grant grant() {
+    return grant;
   }
 
   @Nullable
@@ -99,75 +99,96 @@ final class Attempt implements JobContext {
     return percent;
   }
 
-  Outcome run() {
+  /** Throws nothing. */
+  Notice run() {
     try {
-      Assignment claimed = this.<@Nullable Assignment>repeating(
-          CLAIM_TRIES,
-          () -> job.proxy().claim(permit.fence(), worker.self().node().name()));
-      if (claimed == null) {
-        return Outcome.DONE;
+      if (!mayBegin() || (grant.probation() > 0 && !awaitTrial())) {
+        return Notice.of(grant, Event.RETURNED);
       }
-      assignment = claimed;
-      Verdict verdict = judge(claimed);
-      worker.local().count(queue.name(), verdict.result());
-      var _ = repeating(Integer.MAX_VALUE, () -> {
-        job.proxy().finish(permit.fence(), verdict);
-        return verdict;
-      });
-      return verdict.result() == AttemptResult.STOPPED ? Outcome.RETURNED : Outcome.DONE;
-    } catch (NoSuchChildException deleted) {
-      return Outcome.DONE;
-    } catch (RuntimeException failed) {
-      boolean stops = !worker.self().isActive();
-      AttemptMessages.logJobUnreachable(permit.candidate().job(), !stops, failed);
-      return stops ? Outcome.RETURNED : Outcome.UNREACHABLE;
+      Optional<Payload> input = repeating(() -> owner.pages().bytesOf(grant.input())).map(Payload::decode);
+      if (input.isEmpty()) {
+        return failed(AttemptMessages.inputLost(), new NoSuchElementException(), true);
+      }
+      context = input.get().context();
+      return judge(input.get().value());
+    } catch (InterruptedException stop) {
+      return Notice.of(grant, Event.RETURNED);
+    } catch (RuntimeException | Error failed) {
+      AttemptMessages.logValueUnreachable(name(), worker.self().isActive(), failed);
+      return verdict(AttemptResult.STOPPED, Event.POSTPONED, null, Duration.ofSeconds(1));
     }
   }
 
-  /** Both calls to the job are idempotent. */
-  private <V extends @Nullable Object> V repeating(int tries, Supplier<V> call) {
-    for (int tried = 1; ; tried++) {
+  private String name() {
+    return JobIds.nameOf(queue.name(), grant.subject());
+  }
+
+  private boolean mayBegin() {
+    return worker.self().isActive() && interruption == null;
+  }
+
+  /** The queue must know that a suspect has begun before it can kill the node. */
+  private boolean awaitTrial() throws InterruptedException {
+    while (mayBegin() && !onTrial.get()) {
+      onTrial.set(worker.trial().tryAcquire(RETRY_MILLIS, TimeUnit.MILLISECONDS));
+    }
+    return mayBegin() && awaitWhileActive(tell.apply(Notice.of(grant, Event.BEGUN)));
+  }
+
+  private boolean awaitWhileActive(CountDownLatch confirmed) throws InterruptedException {
+    while (!confirmed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!worker.self().isActive()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Lets the next suspect begin, once the queue has a notice after which this one is not blamed. */
+  void endTrial(CountDownLatch confirmed) {
+    try {
+      if (onTrial.get() && awaitWhileActive(confirmed) && onTrial.getAndSet(false)) {
+        worker.trial().release();
+      }
+    } catch (InterruptedException stop) {
+      // The trial ends with the worker.
+    }
+  }
+
+  /** The pages of large values outlast an outage. */
+  private <V> V repeating(Supplier<V> call) throws InterruptedException {
+    while (true) {
       try {
         return call.get();
       } catch (SupervisedException failed) {
-        if (!values.failures().isTransient(failed)
-            || tried >= (worker.self().isActive() ? tries : LAST_TRIES)) {
+        if (!values.failures().isTransient(failed) || !mayBegin()) {
           throw failed;
         }
-        pause();
+        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
       }
     }
   }
 
-  private static void pause() {
-    try {
-      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-    } catch (InterruptedException stop) {
-      // The worker stops, so only the last try follows, which the flag would refuse.
-    }
-  }
-
-  private Verdict judge(Assignment claimed) {
-    if (!worker.self().isActive()) {
-      return verdict(AttemptResult.STOPPED, null, Duration.ZERO);
-    }
+  private Notice judge(byte @Nullable [] encoded) throws InterruptedException {
     Object input;
     try {
-      input = values.decodeInput(claimed.input());
+      input = values.decodeInput(encoded);
     } catch (SerializationException otherRelease) {
       String reason = AttemptMessages.unreadableInput(otherRelease);
       log().postponed(reason, otherRelease);
-      worker.local().postponed(queue.name(), worker.self().now());
-      return verdict(AttemptResult.POSTPONED, reason, UNREADABLE_DELAY);
+      worker.local().postponed(queue.name(), worker.self()::now);
+      return verdict(AttemptResult.POSTPONED, Event.POSTPONED, reason, UNREADABLE_DELAY);
     }
 
     byte[] result = null;
     Throwable thrown = null;
-    enterHandler();
-    try {
+    if (!enterHandler()) {
+ return Notice.of(grant, Event.RETURNED);
+}
+ try {
       result = worker
           .activation()
-          .runHandler(callOf(claimed), () -> Optional.ofNullable(invoke(input)))
+          .runHandler(call(), () -> Optional.ofNullable(invoke(input)))
           .orElse(null);
     } catch (Exception | Error failed) {
       thrown = failed;
@@ -175,28 +196,31 @@ final class Attempt implements JobContext {
     Interruption cause = leaveHandler();
 
     if (cause == Interruption.ABANDONED) {
-      return verdict(AttemptResult.ABANDONED, null, Duration.ZERO);
+      return verdict(AttemptResult.ABANDONED, Event.STOPPED, null, Duration.ZERO);
     } else if (cause == Interruption.TIMEOUT) {
       String reason = AttemptMessages.timedOut(requireNonNull(queue.timeout()));
-      return failed(claimed, reason, thrown == null ? new TimeoutException() : thrown, false);
+      return failed(reason, thrown == null ? new TimeoutException() : thrown, false);
     } else if (toldToStop
         || worker.activation().isForkedWorkInterrupted()
         || (thrown != null && !worker.self().isActive())) {
-      return verdict(AttemptResult.STOPPED, null, Duration.ZERO);
+      return verdict(AttemptResult.STOPPED, Event.STOPPED, null, Duration.ZERO);
     } else if (thrown != null) {
       Optional<Throwable> permanent =
           Failures.withCauses(thrown).filter(JobFailure.class::isInstance).findFirst();
       String reason = AttemptMessages.describe(values.failures().forLog(permanent.orElse(thrown)));
-      return failed(claimed, reason, thrown, permanent.isPresent() || unwritable);
+      return failed(reason, thrown, permanent.isPresent() || unwritable);
     }
-    return new Verdict(AttemptResult.SUCCEEDED, result, null, Duration.ZERO);
+    Value whole = result == null ? null : Value.inline(result);
+    Value stored = whole == null ? null : repeating(() -> owner.store(whole));
+    worker.local().count(queue.name(), AttemptResult.SUCCEEDED);
+    return new Notice(grant.fence(), Event.SUCCEEDED, stored, null, 0);
   }
 
   /** The span follows OpenTelemetry's conventions for messaging. */
-  private HandlerCall callOf(Assignment claimed) {
+  private HandlerCall call() {
     return new HandlerCall(
         worker.local().beanClassOf(queue),
-        claimed.context(),
+        context,
         "process " + queue.name(),
         Map.of(
             "messaging.system",
@@ -210,13 +234,13 @@ final class Attempt implements JobContext {
             "messaging.message.id",
             id(),
             "supervised.job.attempt",
-            Integer.toString(claimed.attempt())),
+            Integer.toString(attempt())),
         this::hasEnded);
   }
 
   /** Encodes the result within the request, on which it may depend. */
   private byte @Nullable [] invoke(@Nullable Object input) throws Exception {
-    Object result = worker.local().run(queue.handler(), input, this);
+    Object result = worker.local().run(queue.handler(), this::announce, input, this);
     try {
       return values.encode("result", result);
     } catch (SerializationException refused) {
@@ -225,44 +249,49 @@ final class Attempt implements JobContext {
     }
   }
 
-  private AttemptLog log() {
-    return new AttemptLog(
-        worker.activation(),
-        permit.candidate().job(),
-        requireNonNull(assignment).context());
-  }
-
-  private Verdict failed(Assignment claimed, String reason, Throwable thrown, boolean permanent) {
-    if (permanent || claimed.attempt() >= queue.maxAttempts()) {
-      log().failedForGood(reason, thrown);
-      return verdict(AttemptResult.FAILED, reason, Duration.ZERO);
+  /** A client proxy creates its bean for {@code toString}. That can be slow, and must precede the start that a rate counts. */
+  private void announce(Object bean) {
+    if (grant.announced()) {
+      var _ = bean.toString();
+      var _ = tell.apply(Notice.of(grant, Event.BEGUN));
     }
-    log().failed(claimed.attempt(), queue.maxAttempts(), reason, thrown);
-    return verdict(AttemptResult.RETRIED, reason, queue.backoffAfter(claimed.attempt()));
   }
 
-  private static Verdict verdict(AttemptResult result, @Nullable String failure, Duration delay) {
-    return new Verdict(
-        result, null, failure == null ? null : AttemptMessages.shorten(failure), delay);
+  private AttemptLog log() {
+    return new AttemptLog(worker.activation(), name(), context);
+  }
+
+  private Notice failed( String reason, Throwable thrown, boolean permanent) {
+    if (permanent || attempt() >= queue.maxAttempts()) {
+      log().failedForGood(reason, thrown);
+      return verdict(AttemptResult.FAILED, permanent ? Event.REJECTED : Event.EXHAUSTED, reason, Duration.ZERO);
+    }
+    log().failed(attempt(), queue.maxAttempts(), reason, thrown);
+    return verdict(AttemptResult.RETRIED, Event.RETRIED, reason, queue.backoffAfter(attempt()));
+  }
+
+  private Notice verdict(AttemptResult result, Event event, @Nullable String failure, Duration delay) {
+    worker.local().count(queue.name(), result);
+    return new Notice(
+        grant.fence(), event, null, failure == null ? null : AttemptMessages.shorten(failure), Micros.of(delay));
   }
 
   // ---- interruptions
 
-  private synchronized void enterHandler() {
-    thread = Thread.currentThread();
+  /** False if the job is cancelled. */
+  private synchronized boolean enterHandler() {
+    thread = interruption == null ? Thread.currentThread() : null;
     since = System.nanoTime();
+    return thread != null;
   }
 
-  /** Clears the interrupt of the thread, which would refuse the verdict, and returns its reason. */
+  /** Clears the interrupt of the thread, which runs further attempts, and returns its reason. */
   private @Nullable Interruption leaveHandler() {
-    CompletableFuture<?> unneeded;
     synchronized (this) {
       thread = null;
-      unneeded = watch;
     }
-    worker.local().overdue().remove(queue.name(), this);
-    if (unneeded != null) {
-      unneeded.cancel(false);
+    if (interruption != null) {
+      worker.local().overdue().remove(queue.name(), this);
     }
     var _ = Thread.interrupted();
     return interruption;
@@ -273,12 +302,21 @@ final class Attempt implements JobContext {
     return interruption != null || toldToStop;
   }
 
-  /** Enforces the time limit, watches the job of a longer attempt, and reports a handler that ignores its interrupt. */
+  /** Enforces the time limit, ends a probation, and reports a handler that ignores its interrupt. */
   void tick() {
     Thread ignoring = keepTime();
     if (ignoring != null) {
       log().ignoresInterrupt(ignoring, PATIENCE);
     }
+    if (survival == null && hasSurvived()) {
+      survival = tell.apply(Notice.of(grant, Event.SURVIVED));
+    } else if (survival != null && survival.getCount() == 0) {
+      endTrial(survival);
+    }
+  }
+
+  private synchronized boolean hasSurvived() {
+    return onTrial.get() && thread != null && System.nanoTime() - since > TimeUnit.MICROSECONDS.toNanos(grant.probation());
   }
 
   /** Returns the thread of the handler once, when it has become overdue. */
@@ -294,35 +332,20 @@ final class Attempt implements JobContext {
           : null;
     } else if (timeout != null && elapsed >= timeout.toNanos()) {
       interrupt(Interruption.TIMEOUT);
-    } else if (elapsed >= WATCH_AFTER_NANOS && (watch == null || watch.isDone())) {
-      watch = watchJob();
     }
     return null;
   }
 
-  /** If the wait is refused, fails or times out, the next tick begins another. */
-  private @Nullable CompletableFuture<?> watchJob() {
-    try {
-      CompletableFuture<Boolean> wait = job.await(
-              entity -> entity.isRunning(permit.fence()), running -> !running, WATCH_TIMEOUT)
-          .toCompletableFuture();
-      var _ = wait.whenComplete((running, failed) -> {
-        if (failed == null
-            || Failures.withCauses(failed).anyMatch(NoSuchChildException.class::isInstance)) {
-          interrupt(Interruption.ABANDONED);
-        }
-      });
-      return wait;
-    } catch (NotExecutedException refused) {
-      return null;
-    }
+  /** The job is cancelled. */
+  void abandon() {
+    interrupt(Interruption.ABANDONED);
   }
 
   private synchronized void interrupt(Interruption reason) {
-    if (thread != null && interruption == null) {
+    if (interruption == null) {
       interruption = reason;
       since = System.nanoTime();
-      thread.interrupt();
+      Optional.ofNullable(thread).ifPresent(Thread::interrupt);
     }
   }
 
@@ -330,22 +353,23 @@ final class Attempt implements JobContext {
 
   @Override
   public String id() {
-    return JobIds.idIn(permit.candidate().job());
+    return grant.subject().label();
   }
 
   @Override
   public String idempotencyKey() {
-    return requireNonNull(assignment).idempotencyKey();
+    String adopted = grant.idempotencyKey();
+    return adopted == null ? Protocol.Placement.digestOf(grant.job() + " " + name()) : adopted;
   }
 
   @Override
   public int attempt() {
-    return requireNonNull(assignment).attempt();
+    return grant.attempt();
   }
 
   @Override
   public long fence() {
-    return permit.fence();
+    return grant.fence();
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * Logs the failures of one attempt, with the MDC and the trace of the submission. A queue logs each kind of failure once a
  * minute.
  *
- * @param job the id of its entity
+ * @param job its name
  * @param context that of the submission
  */
 record AttemptLog(ChildActivation worker, String job, List<String> context) {

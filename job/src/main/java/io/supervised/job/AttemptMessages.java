@@ -1,6 +1,6 @@
 package io.supervised.job;
 
-import static io.supervised.job.Messages.line;
+import static io.supervised.job.owner.OwnerMessages.line;
 
 import io.supervised.SerializationException;
 import io.supervised.spi.Failures;
@@ -129,11 +129,14 @@ final class AttemptMessages {
     LOG.log(Level.WARNING, brief(reason) + " (job '" + line(job) + "')");
   }
 
-  static void logJobUnreachable(String job, boolean unexpected, Throwable cause) {
+  static String inputLost() {
+    return "SUPV08941: The page with the input of the job is lost. Restore a backup, or submit the job with another id";
+  }
+
+  static void logValueUnreachable(String job, boolean unexpected, Throwable cause) {
     LOG.log(
         unexpected ? Level.WARNING : Level.DEBUG,
-        "SUPV08931: The worker cannot reach the job '" + line(job)
-            + "', so its queue offers it again within a minute. Check the problem list if this recurs: "
-            + cause);
+        "SUPV08931: The worker cannot read the input or store the result of the job '" + line(job)
+            + "', so its queue offers it again. Check the problem list if this recurs: " + cause);
   }
 }

@@ -5,21 +5,19 @@ import io.supervised.Child;
 import io.supervised.NoSuchChildException;
 import io.supervised.OverloadedException;
 import io.supervised.job.Protocol.Command;
-import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.core.Answer;
+import io.supervised.job.core.Request;
+import io.supervised.job.core.Subject;
 import io.supervised.spi.ValueAdapter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It is a supported value, as a {@link Job} is. A copy retains the options of its queue, but they do not count for equality.
  *
  * <p>A batch and all its jobs are retained for 24 hours after the last one has ended, and for 30 days more if one has failed.
- * The jobs start in no particular order. In a JTA transaction, a unit of work or the call of an entity, its commands commit as a {@linkplain WorkQueue#submit submission} does.
+ * The jobs start in the order of their inputs, unless a JTA transaction submits them. In a JTA transaction, a unit of work or the call of an entity, its commands commit as a {@linkplain WorkQueue#submit submission} does.
  *
  * @param <I> the input of a job
  * @param <R> its result
@@ -47,16 +45,18 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   /** Looked up at each use, so that a state with this value also loads on a node that lacks the handler. */
   private final transient Supplier<QueueAccess> access;
 
-  private final String entityId;
+  private final String queue;
+  private final Subject subject;
   private final Placement placement;
 
-  Batch(QueueAccess queue, String entityId, Placement placement) {
-    this(() -> queue, entityId, placement);
+  Batch(QueueAccess queue, Subject subject, Placement placement) {
+    this(() -> queue, queue.name(), subject, placement);
   }
 
-  private Batch(Supplier<QueueAccess> access, String entityId, Placement placement) {
+  private Batch(Supplier<QueueAccess> access, String queue, Subject subject, Placement placement) {
     this.access = access;
-    this.entityId = entityId;
+    this.queue = queue;
+    this.subject = subject;
     this.placement = placement;
   }
 
@@ -65,8 +65,8 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   }
 
   /**
-   * Submits one job for each input, unless it exists. A unit of work can submit up to 999, and the call of an entity as many
-   * as its outbox holds. These and a JTA transaction submit all or none. Anywhere else, a failure can leave a part submitted. Repeat the call then, or
+   * Submits one job for each input, unless it exists. A JTA transaction, a unit of work and the call of an entity submit all or
+   * none; the latter as many as its outbox holds. Anywhere else, a failure can leave a part submitted. Repeat the call then, or
    * {@link #cancel} the batch.
    *
    * @param inputs at most {@value #MAX_SIZE}, each as for {@link WorkQueue#submit}; none is submitted if one is refused
@@ -75,38 +75,16 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    * @throws OverloadedException if they would exceed the {@link JobQueue#capacity}
    */
   public Batch<I, R> submit(List<? extends I> inputs) {
-    queue().checkRoles();
-    int size = inputs.size();
-    if (size > MAX_SIZE) {
-      throw Messages.batchTooLarge(this, size);
+    if (inputs.size() > MAX_SIZE) {
+      throw Messages.batchTooLarge(this, inputs.size());
     }
-    Optional<BatchProgress> known = read();
-    if (known.isPresent() && known.get().total() != size) {
-      throw Messages.otherBatchSize(toString(), known.get().total(), size);
-    }
-    Map<String, Submission> jobs = new LinkedHashMap<>();
-    for (I input : inputs) {
-      jobs.put(
-          JobIds.inBatch(entityId, jobs.size()), new Submission(queue().encode(input), placement));
-    }
-    if (known.isEmpty()) {
-      queue().checkAdmission(size);
-    }
-    queue().send(this, entity(), new Opening(size), batch -> batch.open(new Opening(size)));
-    queue().create(jobs);
+    queue().submitBatch(subject, inputs.stream().map(input -> new Submission(queue().encode(input), placement)).toList());
     return this;
   }
 
-  String entityId() {
-    return entityId;
-  }
-
-  private Child<BatchEntity> entity() {
-    return queue().supervisor().entities(BatchEntity.class).child(entityId);
-  }
-
-  private Optional<BatchProgress> read() {
-    return queue().readBatch(entityId).map(committed -> committed.tally().progress());
+  private static BatchProgress progressIn(Answer view) {
+    Answer.BatchView batch = (Answer.BatchView) view;
+    return new BatchProgress(batch.size(), batch.succeeded(), batch.failed(), batch.cancelled());
   }
 
   /**
@@ -115,8 +93,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    * @throws JobNotActiveException if the batch does not exist
    */
   public BatchProgress progress() {
-    queue().checkRoles();
-    return read().orElseThrow(() -> Messages.unknown(this));
+    return progressIn(queue().look(subject).orElseThrow(() -> Messages.unknown(this)));
   }
 
   /**
@@ -126,18 +103,12 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    * @return a stage with the final numbers. It fails with a {@link NoSuchChildException} if the batch does not exist, or as
    *     {@link Child#await} does.
    */
-  @SuppressWarnings("NullAway") // the condition excludes null
   public CompletionStage<BatchProgress> whenDone(Duration timeout) {
-    return queue()
-        .await(
-            this,
-            () ->
-                entity().<BatchProgress>await(batch -> batch.outcome(), Objects::nonNull, timeout),
-            Function.identity());
+    return queue().await(subject, timeout, Batch::progressIn);
   }
 
   /**
-   * {@return copies of the results, in the order of the inputs} It calls each job in turn.
+   * {@return copies of the results, in the order of the inputs} 
    *
    * @throws JobFailure for the first job that has failed or was cancelled
    * @throws IllegalStateException if a job has not ended
@@ -146,7 +117,11 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   public List<R> results() {
     List<R> results = new ArrayList<>();
     for (int size = progress().total(); results.size() < size; ) {
-      results.add(job(results.size()).result());
+      Answer.JobViews next = (Answer.JobViews) queue().query(new Request.LookFrom(new Subject(subject.id(), results.size())));
+      if (next.jobs().isEmpty()) {
+        throw Messages.unknown(job(results.size()));
+      }
+      next.jobs().stream().limit(size - results.size()).forEach(each -> results.add(job(each.job().index()).resultIn(each)));
     }
     return results;
   }
@@ -155,19 +130,20 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    * {@return a reference to one job, without any remote call}
    *
    * @param index the position of its input, from 0
+   * @throws IndexOutOfBoundsException if no batch has such a position
    */
   public Job<R> job(int index) {
-    return new Job<>(access, JobIds.inBatch(entityId, index));
+    return new Job<>(access, queue, new Subject(subject.id(), Objects.checkIndex(index, MAX_SIZE)));
   }
 
   /**
-   * Cancels all jobs that have not ended, including those that a failed submission has left out. It returns once the request
-   * is replicated, so a job can still start meanwhile.
+   * Cancels all jobs that have not ended, including those that a failed submission has left out. None of them starts once it has
+   * returned, but the numbers of a large batch take a few seconds to show that.
    *
    * @throws JobNotActiveException as for {@link Job#cancel}
    */
   public void cancel() {
-    queue().send(this, entity(), Command.CANCEL, BatchEntity::cancel);
+    queue().send(subject, Command.CANCEL);
   }
 
   /**
@@ -176,22 +152,22 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    * @param callback as for {@link Job#whenEnded}
    */
   public void whenEnded(Callback callback) {
-    queue().send(this, entity(), callback, batch -> batch.listen(callback));
+    queue().send(subject, callback);
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Batch<?, ?> batch && entityId.equals(batch.entityId);
+    return other instanceof Batch<?, ?> batch && queue.equals(batch.queue) && subject.equals(batch.subject);
   }
 
   @Override
   public int hashCode() {
-    return entityId.hashCode();
+    return Objects.hash(queue, subject);
   }
 
   @Override
   public String toString() {
-    return "batch '" + JobIds.idIn(entityId) + "' of the queue '" + JobIds.queueOf(entityId) + "'";
+    return JobIds.describe(queue, subject);
   }
 
   /** As {@link Job.Adapter}, for a batch. */
@@ -218,13 +194,13 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
 
     @Override
     public Stored toStored(Batch batch) {
-      return new Stored(batch.entityId, batch.placement);
+      return new Stored(JobIds.nameOf(batch.queue, batch.subject), batch.placement);
     }
 
     @Override
     public Batch fromStored(Stored stored) {
       String queue = JobIds.queueOf(stored.batch);
-      return new Batch<>(() -> jobs.named(queue), stored.batch, stored.placement);
+      return new Batch<>(() -> jobs.named(queue), queue, JobIds.batchNamed(stored.batch), stored.placement);
     }
   }
 }

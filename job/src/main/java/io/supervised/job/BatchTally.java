@@ -1,10 +1,9 @@
 package io.supervised.job;
 
-import io.supervised.job.Protocol.Change;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Which jobs of a batch have ended, and how. Its fields are a stored format. Not thread-safe. */
+/** Which jobs of a batch in the earlier format have ended, and how. Its fields are a stored format. */
 final class BatchTally {
 
   private final BitSet succeeded = new BitSet();
@@ -14,12 +13,6 @@ final class BatchTally {
   /** Null until the batch is opened. The first of its jobs can end before. */
   @Nullable
   Integer size;
-
-  void record(Change change) {
-    succeeded.set(change.index(), change.status() == JobStatus.SUCCEEDED);
-    failed.set(change.index(), change.status() == JobStatus.FAILED);
-    cancelled.set(change.index(), change.status() == JobStatus.CANCELLED);
-  }
 
   boolean hasEnded(int index) {
     return succeeded.get(index) || failed.get(index) || cancelled.get(index);

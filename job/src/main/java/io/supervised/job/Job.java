@@ -6,8 +6,10 @@ import io.supervised.NoSuchChildException;
 import io.supervised.SupervisedException;
 import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Command;
-import io.supervised.job.Protocol.Ending;
-import io.supervised.job.Protocol.JobRecord;
+import io.supervised.job.core.Answer;
+import io.supervised.job.core.Status;
+import io.supervised.job.core.Subject;
+import io.supervised.job.owner.Micros;
 import io.supervised.spi.ValueAdapter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * input. Two references are equal if they have the same queue and id. On a node that lacks the handler, each method that
  * reaches the job throws {@link IllegalStateException}.
  *
- * <p>A job is retained for 24 hours after its end, and a failed one for 30 days more. Each request except {@link #status} and
- * {@link #info} restarts the 24 hours. Its id can then be used again. In a JTA transaction, a unit of work or the call of an entity, {@link #cancel}, {@link #retry} and {@link #whenEnded}
+ * <p>A job is retained for 24 hours after its end, and a failed one for 30 days more. Its id can then be used again. In a JTA transaction, a unit of work or the call of an entity, {@link #cancel}, {@link #retry} and {@link #whenEnded}
  * commit as a {@linkplain WorkQueue#submit submission} does.
  *
  * @param <R> the result
@@ -39,28 +40,26 @@ public final class Job<R extends @Nullable Object> {
   /** Looked up at each use, so that a state with this value also loads on a node that lacks the handler. */
   private final transient Supplier<QueueAccess> access;
 
-  private final String entityId;
+  private final String queue;
+  private final Subject subject;
 
-  Job(QueueAccess queue, String entityId) {
-    this(() -> queue, entityId);
+  Job(QueueAccess queue, Subject subject) {
+    this(() -> queue, queue.name(), subject);
   }
 
-  Job(Supplier<QueueAccess> access, String entityId) {
+  Job(Supplier<QueueAccess> access, String queue, Subject subject) {
     this.access = access;
-    this.entityId = entityId;
+    this.queue = queue;
+    this.subject = subject;
   }
 
   private QueueAccess queue() {
     return access.get();
   }
 
-  String entityId() {
-    return entityId;
-  }
-
   /** {@return the id of the job} That of a job in a batch is the id of the batch, {@code #} and its index, and only {@link Batch#job} finds it. */
   public String id() {
-    return JobIds.idIn(entityId);
+    return subject.label();
   }
 
   /**
@@ -69,28 +68,27 @@ public final class Job<R extends @Nullable Object> {
    * @throws JobNotActiveException if the job does not exist
    */
   public JobStatus status() {
-    return read().orElseThrow(() -> Messages.unknown(this)).status();
+    return JobStatus.of(read().orElseThrow(() -> Messages.unknown(this)).status());
   }
 
   /** {@return the condition of the job, with the progress of a running attempt; empty if the job does not exist} */
   public Optional<JobInfo> info() {
     return read()
         .map(job -> new JobInfo(
-            job.status(),
-            job.since(),
+JobStatus.of(job.status()),
+Micros.toInstant(job.since()),
             job.failedAttempts(),
             Optional.ofNullable(job.node()),
             progressOf(job),
             Optional.ofNullable(job.failure())));
   }
 
-  private Optional<JobRecord> read() {
-    queue().checkRoles();
-    return queue().readJob(entityId);
+  private Optional<Answer.JobView> read() {
+    return queue().look(subject).map(Answer.JobView.class::cast);
   }
 
   @SuppressWarnings("NullAway") // it does not see that the result of a call may be null
-  private OptionalInt progressOf(JobRecord job) {
+  private OptionalInt progressOf(Answer.JobView job) {
     Supervisor supervisor = queue().supervisor();
     String node = job.node();
     if (node == null || supervisor.isInUnitOfWork()) {
@@ -99,7 +97,7 @@ public final class Job<R extends @Nullable Object> {
     try {
       Integer percent = JobWorker.on(supervisor, node)
           .within(PROGRESS_DEADLINE)
-          .call(worker -> worker.progress(queue().name(), job.fence()));
+          .call(worker -> worker.progress(queue, job.fence()));
       return percent == null ? OptionalInt.empty() : OptionalInt.of(percent);
     } catch (SupervisedException silent) {
       return OptionalInt.empty();
@@ -113,34 +111,18 @@ public final class Job<R extends @Nullable Object> {
    * @return a stage with a copy of the result. It fails with a {@link JobFailure} if the job has failed or was cancelled,
    *     with a {@link NoSuchChildException} if it does not exist, or as {@link Child#await} does.
    */
-  @SuppressWarnings("NullAway") // the condition excludes null
   public CompletionStage<R> result(Duration timeout) {
-    return queue()
-        .await(
-            this,
-            () -> queue()
-                .jobs()
-                .child(entityId)
-                .<Ending>await(job -> job.ending(), Objects::nonNull, timeout),
-            this::resultOf);
-  }
-
-  /** The result of a job that is known to have ended. */
-  R result() {
-    Ending ending = queue()
-        .<@Nullable Ending>direct(this, () -> queue().jobs().get(entityId).ending());
-    if (ending == null) {
-      throw Messages.notDone(this);
-    }
-    return resultOf(ending);
+    return queue().<R>await(subject, timeout, last -> resultIn((Answer.JobView) last));
   }
 
   @SuppressWarnings({"unchecked", "NullAway"}) // the handler has returned it
-  private R resultOf(Ending ending) {
-    if (ending.status() != JobStatus.SUCCEEDED) {
-      throw Messages.noResult(this, ending.status(), ending.failure());
+  R resultIn(Answer.JobView job) {
+    if (!job.status().isFinal()) {
+      throw Messages.notDone(this);
+    } else if (job.status() != Status.SUCCEEDED) {
+      throw Messages.noResult(this, JobStatus.of(job.status()), job.failure());
     }
-    return (R) queue().decode(ending.result());
+    return (R) queue().resultOf(job);
   }
 
   /**
@@ -149,20 +131,16 @@ public final class Job<R extends @Nullable Object> {
    * @throws JobNotActiveException if the job does not exist. From an entity outside a unit, that has no effect instead.
    */
   public void cancel() {
-    command(Command.CANCEL);
+    queue().send(subject, Command.CANCEL);
   }
 
   /**
-   * Lets a failed or cancelled job wait again, with all its attempts. It has no effect on any other job.
+   * Lets a failed or cancelled job wait again, with all its attempts, and with a start time that has not come. It has no effect on any other job.
    *
    * @throws JobNotActiveException as for {@link #cancel}
    */
   public void retry() {
-    command(Command.RETRY);
-  }
-
-  private void command(Command command) {
-    queue().send(this, queue().jobs().child(entityId), command, job -> job.perform(command));
+    queue().send(subject, Command.RETRY);
   }
 
   /**
@@ -174,22 +152,22 @@ public final class Job<R extends @Nullable Object> {
    * @throws JobNotActiveException if the job does not exist. From an entity outside a unit, the message is parked instead.
    */
   public void whenEnded(Callback callback) {
-    queue().send(this, queue().jobs().child(entityId), callback, job -> job.listen(callback));
+    queue().send(subject, callback);
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Job<?> job && entityId.equals(job.entityId);
+    return other instanceof Job<?> job && queue.equals(job.queue) && subject.equals(job.subject);
   }
 
   @Override
   public int hashCode() {
-    return entityId.hashCode();
+    return Objects.hash(queue, subject);
   }
 
   @Override
   public String toString() {
-    return "job '" + id() + "' of the queue '" + JobIds.queueOf(entityId) + "'";
+    return JobIds.describe(queue, subject);
   }
 
   /** Stores a job as its queue and id. The module deploys it, so only {@code BackupCheck.adapting} needs an instance. */
@@ -205,13 +183,13 @@ public final class Job<R extends @Nullable Object> {
 
     @Override
     public String toStored(Job job) {
-      return job.entityId;
+      return JobIds.nameOf(job.queue, job.subject);
     }
 
     @Override
     public Job fromStored(String stored) {
       String queue = JobIds.queueOf(stored);
-      return new Job<>(() -> jobs.named(queue), stored);
+      return new Job<>(() -> jobs.named(queue), queue, JobIds.jobNamed(stored));
     }
   }
 }

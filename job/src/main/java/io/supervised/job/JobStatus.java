@@ -1,5 +1,6 @@
 package io.supervised.job;
 
+import io.supervised.job.core.Status;
 import java.util.Locale;
 
 /** The status of a job. The names are a stored format. */
@@ -20,6 +21,14 @@ public enum JobStatus {
   /** {@return whether the job has ended} */
   public boolean isFinal() {
     return compareTo(SUCCEEDED) >= 0;
+  }
+
+  static JobStatus of(Status status) {
+    return valueOf(status.name());
+  }
+
+  Status toCore() {
+    return Status.valueOf(name());
   }
 
   String label() {

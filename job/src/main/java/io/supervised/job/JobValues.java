@@ -8,25 +8,25 @@ import io.supervised.spi.ValueCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the inputs and results of one handler to the bytes that a job keeps. Thread-safe. */
-record JobValues(ValueCodec codec, Failures failures, ValueTypes types) {
+record JobValues(ValueCodec codec, Failures failures, ValueTypes types, int maxStateSize) {
 
-  /** For the other fields of a job, such as its call context and its last failure. */
+  /** For the call context. */
   private static final int RESERVE = 8 << 10;
 
   static JobValues of(Supervisor supervisor, Class<?> handler) {
-    return new JobValues(supervisor.codec(handler), supervisor.failures(), ValueTypes.of(handler));
+    return new JobValues(supervisor.codec(handler), supervisor.failures(), ValueTypes.of(handler), supervisor.libraryNode().maxStateSize());
   }
 
-  /** A value may take half of a state, so that a job whose input was accepted can always record its attempts. */
+  /** A value may take half of a state, so that it fits into a page or an inbox together with its context. */
   byte @Nullable [] encode(String what, @Nullable Object value) {
     if (value == null) {
       return null;
     }
     try {
       byte[] encoded = codec.encode(value);
-      if (encoded.length > RESERVE) {
-        var _ = codec.encode(new byte[2 * encoded.length + RESERVE]);
-      }
+      if (encoded.length > RESERVE && 2 * encoded.length + RESERVE > maxStateSize) {
+ throw AttemptMessages.tooLarge(what, value.getClass());
+ }
       return encoded;
     } catch (SerializationException refused) {
       throw failures.isTooLarge(refused)

@@ -9,12 +9,15 @@ import io.supervised.Run;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.event.NodeDown;
+import io.supervised.job.owner.Wakeable;
 import io.supervised.spi.Coordination;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +28,8 @@ import org.jspecify.annotations.Nullable;
  * signatures of its methods are wire format.
  */
 @Coordination
-@Supervised(name = JobWorker.BEAN, everyNode = true)
-public class JobWorker {
-
-  static final String BEAN = "supervised-job-worker";
+@Supervised(name = Wakeable.BEAN, everyNode = true)
+public class JobWorker implements Wakeable {
 
   private static final long BUSY_TICK_MILLIS = 50;
   private static final long IDLE_TICK_MILLIS = 1_000;
@@ -42,7 +43,10 @@ public class JobWorker {
   @Inject
   LocalQueues local;
 
-  private final Map<String, QueueClient> clients = new ConcurrentHashMap<>();
+  @Inject
+  Gateways gateways;
+
+  private final Map<String, QueueRunner> runners = new ConcurrentHashMap<>();
 
   /** Gets a permit when the loop should not sleep for long. */
   private final Semaphore alert = new Semaphore(0);
@@ -60,36 +64,31 @@ public class JobWorker {
   @PostConstruct
   void prepare() {
     context = new WorkerContext(
-        self, supervisor.currentActivation().orElseThrow(), supervisor, local, alert::release);
-    local.definitions().keySet().forEach(this::clientOf);
-    local.attach(job -> clientOf(JobIds.queueOf(job.job())).offer(job));
-  }
-
-  private QueueClient clientOf(String queue) {
-    return clients.computeIfAbsent(
-        queue, first -> new QueueClient(context, queue, local.definitions().get(queue)));
+        self, supervisor.currentActivation().orElseThrow(), supervisor, local, alert::release, new Semaphore(1, true));
+    local.definitions().forEach((queue, definition) -> runners.put(queue, new QueueRunner(context, definition, gateways.of(queue))));
   }
 
   /** Keeps the time for the queues and attempts. All work that blocks is forked. */
   @Run
   void keepTime() {
+    runners.forEach((queue, runner) -> gateways.of(queue).link().attach(runner));
     try {
       tickUntilStop();
     } catch (InterruptedException stop) {
       tickLastAttempts();
+      runners.values().forEach(QueueRunner::flush);
     }
   }
 
   private void tickUntilStop() throws InterruptedException {
-    QueueSurvey survey = new QueueSurvey(context);
-    while (true) {
+    for (Optional<Instant> restored = supervisor.libraryNode().lastRestore(); ; ) {
       alert.drainPermits();
-      boolean busy = false;
-      for (QueueClient client : clients.values()) {
-        busy |= client.tick();
+      Optional<Instant> latest = supervisor.libraryNode().lastRestore();
+      if (!latest.equals(restored)) { // the restored queues do not know this worker
+        runners.values().forEach(QueueRunner::report);
+        restored = latest;
       }
-      survey.tick();
-      if (busy) {
+      if (tick()) {
         TimeUnit.MILLISECONDS.sleep(BUSY_TICK_MILLIS);
       } else {
         var _ = alert.tryAcquire(IDLE_TICK_MILLIS, TimeUnit.MILLISECONDS);
@@ -97,15 +96,21 @@ public class JobWorker {
     }
   }
 
+  /** Returns whether any attempt runs. */
+  private boolean tick() {
+    boolean running = false;
+    for (QueueRunner runner : runners.values()) {
+      running |= runner.tick();
+    }
+    return running;
+  }
+
   /** A stop interrupts the loop at once, but time limits and cancellations apply for as long as attempts may continue. */
   private void tickLastAttempts() {
     boolean running = true;
     while (running && !context.activation().isForkedWorkInterrupted()) {
       alert.drainPermits();
-      running = false;
-      for (QueueClient client : clients.values()) {
-        running |= client.tickAttempts();
-      }
+      running = tick();
       try {
         var _ = running && alert.tryAcquire(BUSY_TICK_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException again) {
@@ -114,14 +119,19 @@ public class JobWorker {
     }
   }
 
-  /** The queue has work for this node. */
-  void wake(String queue) {
-    clientOf(queue).report();
+  @Override
+  public void nudge(String queue) {
+    gateways.ifUsed(queue).ifPresent(gateway -> gateway.link().nudge());
+  }
+
+  /** The queue is paused, or a job that it has granted to this node is cancelled. */
+  void recall(String queue) {
+    Optional.ofNullable(runners.get(queue)).ifPresent(QueueRunner::recall);
   }
 
   /** The permits of that node are free. */
   void nodeLeft(@Observes @NodeDown ClusterNode node) {
-    clients.values().forEach(QueueClient::report);
+    runners.values().forEach(QueueRunner::report);
   }
 
   /** Null if the attempt has set none, or has ended. */
@@ -129,12 +139,12 @@ public class JobWorker {
   @ReadOnly
   @Nullable
   Integer progress(String queue, long fence) {
-    QueueClient client = clients.get(queue);
-    return client == null ? null : client.progressOf(fence);
+    QueueRunner runner = runners.get(queue);
+    return runner == null ? null : runner.progressOf(fence);
   }
 
   @PreDestroy
   void stop() {
-    local.detach();
+    runners.keySet().forEach(queue -> gateways.of(queue).link().attach(null));
   }
 }

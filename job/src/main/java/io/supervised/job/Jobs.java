@@ -2,6 +2,10 @@ package io.supervised.job;
 
 import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Placement;
+import io.supervised.job.owner.LocalOwners;
+import io.supervised.job.owner.PageEntity;
+import io.supervised.job.owner.QueueOwner;
+import io.supervised.job.owner.SlotEntity;
 import io.supervised.spi.RequiredBeans;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +25,14 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 @RequiredBeans({
   LocalQueues.class,
+  Gateways.class,
+  QueueCatalog.class,
   CommittedRequests.class,
+  QueueInbox.class,
+  LocalOwners.class,
+  QueueOwner.class,
+  PageEntity.class,
+  SlotEntity.class,
   JobEntity.class,
   BatchEntity.class,
   QueueEntity.class,
@@ -36,6 +47,9 @@ public class Jobs {
 
   @Inject
   LocalQueues local;
+
+  @Inject
+  Gateways gateways;
 
   private final Map<Class<?>, QueueAccess> queues = new ConcurrentHashMap<>();
 
@@ -69,7 +83,8 @@ public class Jobs {
     return queues.computeIfAbsent(
         handler,
         first -> new QueueAccess(
-            supervisor,
+supervisor,
+gateways,
             local.definitions().values().stream()
                 .filter(definition -> definition.handler() == handler)
                 .findFirst()

@@ -1,9 +1,14 @@
 package io.supervised.job;
 
+import static io.supervised.job.owner.OwnerMessages.line;
+
 import io.supervised.NoSuchChildException;
+import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
+import io.supervised.StateUnavailableException;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -117,12 +122,29 @@ final class Messages {
         + "\") to it");
   }
 
-  // ---- recorded with a job
+  static IllegalArgumentException invalidTimeout(Duration timeout) {
+    return new IllegalArgumentException(
+        "SUPV08918: A wait for a job or a batch cannot have the timeout " + timeout + ". Pass a positive one");
+  }
 
-  static String keepsLosingNodes(int losses, String node) {
-    return "SUPV08921: " + losses
-        + " attempts in a row have vanished with their nodes, the last on '" + node
-        + "'. Check whether the job exhausts or crashes its node, and then retry it";
+  static IllegalArgumentException invalidCursor(String cursor) {
+    return new IllegalArgumentException("SUPV08919: '" + cursor
+        + "' is no cursor of this list of jobs. Pass the value 'next' of the previous page");
+  }
+
+  static StateUnavailableException resultLost(String job) {
+    return new StateUnavailableException("SUPV08926: The page with the result of the " + job
+        + " is lost, or has just expired. Restore a backup, or submit the job with another id");
+  }
+
+  static IllegalStateException pauseInUnit(String queue) {
+    return new IllegalStateException("SUPV08927: A unit of work cannot pause or resume the queue '" + queue
+        + "', because a rollback would not undo that. Do it before or after the unit");
+  }
+
+  static NotExecutedException interrupted(String queue) {
+    return new NotExecutedException("SUPV08928: The caller was interrupted while it asked the queue '" + queue
+        + "', which has had no effect. Repeat the request if it is still needed");
   }
 
   static String stalled(String queue, Instant oldest) {
@@ -132,11 +154,6 @@ final class Messages {
   }
 
   // ---- the log
-
-  /** Ids and failures are the text of users, which must not begin a line of its own. */
-  static String line(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ");
-  }
 
   /** A failover or a stop causes a few failures in a row, which need no attention. */
   private static Level levelOf(int failures) {
@@ -150,33 +167,18 @@ final class Messages {
             + line(String.valueOf(otherSize.getMessage())));
   }
 
-  static void logQueueUnreachable(String queue, int failures, Throwable cause) {
+  static void logMigrationFailed(String queue, int failures, Throwable cause) {
     LOG.log(
         levelOf(failures),
-        "SUPV08932: The worker cannot reach the queue '" + queue
-            + "', and keeps trying. Check the problem list if no jobs start: " + cause);
-  }
-
-  static void logQueryFailed(String queue, int failures, Throwable cause) {
-    LOG.log(
-        levelOf(failures),
-        "SUPV08933: The queue '" + queue
-            + "' cannot look for further jobs, and keeps trying. Check the problem list if no jobs start: "
+        "SUPV08981: The queue '" + queue
+            + "' cannot convert the jobs of an earlier release, and keeps trying. Check the problem list if this recurs: "
             + cause);
   }
 
-  static void logSurveyFailed(Throwable cause) {
+  static void logMigrated(String queue, long jobs) {
     LOG.log(
         Level.INFO,
-        "SUPV08934: The metrics of job queues have no counts until a query succeeds again. Check the problem list if this recurs: "
-            + cause);
-  }
-
-  static void logCallbackDropped(String sender, String receiver, Throwable cause) {
-    LOG.log(
-        Level.WARNING,
-        "SUPV08935: The callback of '" + line(sender) + "' to '" + line(receiver)
-            + "' is dropped. Give its receiver a @Receive method for the message",
-        cause);
+        "SUPV08982: The queue '" + queue + "' has converted " + jobs
+            + " jobs of an earlier release, and has no further ones. No action is needed");
   }
 }

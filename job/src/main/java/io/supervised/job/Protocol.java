@@ -1,14 +1,16 @@
 package io.supervised.job;
 
-import io.supervised.ClusterNode;
 import io.supervised.Secret;
-import io.supervised.Token;
+import io.supervised.job.core.Request;
+import io.supervised.job.owner.Micros;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The values that jobs, batches, queues and workers exchange. Their names and components are wire and stored formats. */
+/** The messages that wait in outboxes, and the values in the states of the earlier format. Their names and components are stored. */
 @SuppressWarnings("ArrayRecordComponent") // the records with encoded values are never compared
 final class Protocol {
 
@@ -17,13 +19,30 @@ final class Protocol {
   /**
    * Where a job joins its queue.
    *
-   * @param key the digest of the application's key, or {@link Turn#NO_KEY}
+   * @param key the digest of the application's key, or {@code NO_KEY}
    * @param start null to start after the delay
    */
-  record Placement(
-      JobPriority priority, String key, @Nullable Instant start, Duration delay) {
+  record Placement(JobPriority priority, String key, @Nullable Instant start, Duration delay) {
+
     static final Placement USUAL =
-        new Placement(JobPriority.NORMAL, Turn.NO_KEY, null, Duration.ZERO);
+        new Placement(JobPriority.NORMAL, Request.Place.NO_KEY, null, Duration.ZERO);
+
+    /** From the highest. */
+    static final List<JobPriority> PRIORITIES = List.of(JobPriority.values());
+
+    /** A digest has a fixed length, and keeps the names of tenants out of the store. */
+    static String digestOf(String key) {
+      return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    boolean isDelayed() {
+      return start == null ? delay.isPositive() : start.isAfter(Instant.now());
+    }
+
+    Request.Place toPlace() {
+      long time = start == null ? 0 : start.isAfter(Instant.EPOCH) ? Micros.of(start) : 1;
+      return new Request.Place(PRIORITIES.indexOf(priority), key, time, Micros.of(delay));
+    }
   }
 
   /** Creates a job. An input is null or encoded. */
@@ -38,87 +57,42 @@ final class Protocol {
   /** Cancels a job, even before its submission. */
   record Withdrawal() {}
 
-  /** The reminder of a job or a batch. */
-  record Due() {}
-
   /** Creates a batch. */
   record Opening(int size) {}
+
+  /** A reminder. */
+  record Due() {}
+
+  /**
+   * One of these messages or a callback, encoded.
+   *
+   * @param subject as {@link JobIds#subjectOf} returns it
+   */
+  record Letter(String subject, String id, @Secret byte[] message) {}
+
+  /** Requests of one caller to one queue, on their way through a {@link QueueInbox}. */
+  record Mail(List<Letter> letters, @Secret List<String> context) {
+    int size() {
+      return letters.stream().mapToInt(letter -> 200 + letter.message().length).sum();
+    }
+  }
+
+  /** A mail with a callback for a job or a batch that did not exist when it arrived. */
+  record EarlyCallback(Mail mail) {}
+
+  // ---- the earlier format
 
   /** Tells a batch that one of its jobs has ended, or waits again. */
   record Change(int index, JobStatus status) {}
 
-  /** The kept fields of a job that are no secret. */
-  record JobRecord(
-      JobStatus status,
-      Instant since,
-      int failedAttempts,
-      long fence,
-      @Nullable String node,
-      @Nullable String failure) {}
-
   /** How a job has ended. */
-  record Ending(
-      JobStatus status, byte @Nullable [] result, @Nullable String failure) {}
+  record Ending(JobStatus status, byte @Nullable [] result, @Nullable String failure) {}
 
-  /** What a worker needs for an attempt. */
-  record Assignment(
-      byte @Nullable [] input, List<String> context, String idempotencyKey, int attempt) {}
-
-  /** How an attempt has ended. */
-  enum AttemptResult {
-    SUCCEEDED,
-    /** It has used up an attempt, and another follows. */
-    RETRIED,
-    FAILED,
-    /** Its node has stopped, so the job waits in its old place. */
-    STOPPED,
-    /** The node cannot read the input, so the job waits for another release. */
-    POSTPONED,
-    /** The job was cancelled or has another attempt. */
-    ABANDONED
-  }
-
-  /**
-   * The report of an attempt to its job.
-   *
-   * @param delay until the next attempt
-   */
-  record Verdict(
-      AttemptResult result,
-      byte @Nullable [] value,
-      @Nullable String failure,
-      Duration delay) {}
-
-  /** A job that can start, with the text of its {@link Turn}. */
   record Candidate(String turn, String job) {}
 
-  /** The right of one worker to run a job. */
   record Permit(long fence, Candidate candidate) {}
 
-  /** At most this many starts within any period of so many microseconds. */
   record StartRate(int starts, long period) {}
 
-  /** The limits of a queue in the release of one worker. */
-  record Limits(
-      int concurrency, int perNode, int perKey, @Nullable StartRate rate) {}
-
-  /**
-   * All that a worker has to tell a queue. It replaces the worker's earlier reports, so it can be lost or repeated.
-   *
-   * @param token of the worker's activation, within which the sequence increases
-   * @param limits null if the worker takes no jobs of this queue
-   * @param held its permits. The queue takes back any other that it has granted, and offers that job again.
-   * @param done the jobs whose permits have ended, and which no longer wait in that turn
-   * @param offers the jobs on its node that have begun to wait
-   * @param incomplete whether it may have dropped offers
-   */
-  record Report(
-      ClusterNode node,
-      Token token,
-      long sequence,
-      @Nullable Limits limits,
-      List<Permit> held,
-      List<Candidate> done,
-      List<Candidate> offers,
-      boolean incomplete) {}
+  record Limits(int concurrency, int perNode, int perKey, @Nullable StartRate rate) {}
 }

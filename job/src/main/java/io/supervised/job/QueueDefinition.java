@@ -1,7 +1,6 @@
 package io.supervised.job;
 
-import io.supervised.job.Protocol.Limits;
-import io.supervised.job.Protocol.StartRate;
+import io.supervised.job.core.Limits;
 import io.supervised.spi.DeclaresHandler;
 import io.supervised.spi.DurationSyntax;
 import java.time.Duration;
@@ -53,6 +52,11 @@ record QueueDefinition(
       "h", "(?i)hrs?|hours?",
       "d", "(?i)days?");
 
+  /** At most this many starts within any period of so many microseconds. */
+  record Rate(int starts, long period) {
+    static final Rate NONE = new Rate(0, 0);
+  }
+
   /** Finds the mistakes in the queues of an application. */
   static final class Check implements DeclaresHandler.Rules {
     @Override
@@ -102,14 +106,16 @@ record QueueDefinition(
         "perNode",
         queue.perNode(),
         "1 to " + MOST_PER_NODE);
-    return new QueueDefinition(
+    Rate rate = queue.rate().isEmpty() ? Rate.NONE : members.rate(queue.rate());
+ return new QueueDefinition(
         handler,
         name,
         new Limits(
             concurrency,
             queue.perNode() == 0 ? implied : queue.perNode(),
             members.positive("perKey", queue.perKey()),
-            queue.rate().isEmpty() ? null : members.rate(queue.rate())),
+            rate.starts(),
+            rate.period()),
         Set.copyOf(List.of(queue.requiredLabels())),
         queue.timeout().isEmpty() ? null : members.duration("timeout", queue.timeout()),
         members.positive("maxAttempts", queue.maxAttempts()),
@@ -145,8 +151,7 @@ record QueueDefinition(
     }
 
     /** The period is rounded up to microseconds, so that the limit holds. */
-    @Nullable
-    StartRate rate(String text) {
+    Rate rate(String text) {
       Matcher parts = RATE.matcher(text);
       Optional<Duration> period =
           parts.matches() ? parse(asDuration(parts.group(2))) : Optional.empty();
@@ -157,11 +162,11 @@ record QueueDefinition(
           "a positive whole number and a period of 1ms to 365d, such as 5/s, 100/min, 1000/hour, 1000/day or 20/10s");
       return period
           .map(time ->
-              new StartRate(Integer.parseInt(parts.group(1)), (time.toNanos() + 999) / 1_000))
-          .orElse(null);
-    }
+              new Rate(Integer.parseInt(parts.group(1)), (time.toNanos() + 999) / 1_000))
+          .orElse(Rate.NONE);
+ }
 
-    private static String asDuration(String period) {
+ private static String asDuration(String period) {
       Matcher parts = ONE_UNIT.matcher(period);
       if (!parts.matches()) {
         return period;

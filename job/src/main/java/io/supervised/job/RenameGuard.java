@@ -1,15 +1,16 @@
 package io.supervised.job;
 
-import io.supervised.AcceptUnsafe;
 import io.supervised.Removed;
 import io.supervised.SerializationException;
-import io.supervised.Supervisor;
-import java.time.Instant;
+import io.supervised.SupervisedException;
+import io.supervised.job.core.Answer;
+import io.supervised.job.core.Request;
+import io.supervised.job.core.Status;
+import io.supervised.job.owner.Payload;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,72 +19,64 @@ import org.jspecify.annotations.Nullable;
  */
 final class RenameGuard {
 
-  private static final List<JobStatus> UNFINISHED =
-      List.of(JobStatus.WAITING, JobStatus.SCHEDULED, JobStatus.RUNNING);
-
-  private final Supervisor supervisor;
+  private final Gateways gateways;
   private final QueueDefinition queue;
   private final JobValues values;
   private final Collection<String> deployed;
   private volatile boolean passed;
 
   /** {@code deployed} has the queues whose handlers this node has. */
-  RenameGuard(
-      Supervisor supervisor, QueueDefinition queue, JobValues values, Collection<String> deployed) {
-    this.supervisor = supervisor;
+  RenameGuard(Gateways gateways, QueueDefinition queue, JobValues values, Collection<String> deployed) {
+    this.gateways = gateways;
     this.queue = queue;
     this.values = values;
     this.deployed = deployed;
   }
 
-  /** Blocks until it has passed once. It reads on a thread of its own, which is outside the caller's unit of work and transaction. */
-  @AcceptUnsafe({"SUPV08603", "SUPV08734"}) // that thread changes nothing
+  /** Blocks until it has passed once. */
   void check() {
     if (passed) {
       return;
     }
-    FutureTask<Optional<String>> search = new FutureTask<>(this::findPredecessor);
-    Thread.ofVirtual().name("supervised-job-names").start(search);
+    Optional<String> predecessor;
     try {
-      Optional<String> predecessor = search.get();
-      if (predecessor.isPresent()) {
-        throw Messages.renamedQueue(queue.name(), predecessor.get(), queue.handler());
-      }
-      passed = true;
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException unavailable) {
-      passed = true; // an outage must not delay each submission
+      predecessor = gateways.of(queue.name()).outsideUnit(this::findPredecessor);
+    } catch (SupervisedException unavailable) {
+      predecessor = Optional.empty(); // an outage must not delay each submission
     }
+    if (predecessor.isPresent()) {
+      throw Messages.renamedQueue(queue.name(), predecessor.get(), queue.handler());
+    }
+    passed = true;
   }
 
   private Optional<String> findPredecessor() {
-    if (grantsOf(queue.name()).lastGrant().isAfter(Instant.EPOCH)) {
+    if (conditionOf(queue.name()).lastGrant() > 0) {
       return Optional.empty();
     }
     Removed removed = queue.handler().getAnnotation(Removed.class);
-    return QueueCondition.queues(supervisor).stream()
+    return gateways.names().stream()
         .filter(other -> !deployed.contains(other))
         .filter(other -> removed == null || !List.of(removed.beans()).contains(other))
-        .filter(other -> !grantsOf(other).hasTakerAmong(supervisor.nodes()))
+        .filter(other -> !conditionOf(other).hasTaker())
         .filter(this::hasFittingJob)
         .findFirst();
   }
 
-  private Grants grantsOf(String name) {
-    return supervisor
-        .entities(QueueEntity.class)
-        .read(name, QueueEntity.Committed.class)
-        .map(QueueEntity.Committed::grants)
-        .orElseGet(Grants::new);
+  private Answer.Condition conditionOf(String name) {
+    return (Answer.Condition) gateways.of(name).ask(new Request.Survey());
   }
 
-  private boolean hasFittingJob(String other) {
-    JobIndex index = new JobIndex(supervisor.entities(JobEntity.class), other);
-    return UNFINISHED.stream()
-        .flatMap(status -> index.with(status).page(JobIndex.Listed.class, null, 1).rows().stream())
-        .flatMap(job -> index.jobs().ifExists(job.id()).stream())
-        .anyMatch(job -> fits(job.input()));
+  private boolean hasFittingJob(String name) {
+    QueueGateway other = gateways.of(name);
+    // A look adopts a job of the earlier format.
+    Stream.of(Status.WAITING, Status.SCHEDULED)
+        .flatMap(status -> other.jobs(status).limit(1))
+        .forEach(job -> other.ask(new Request.Look(job, false)));
+    return ((Answer.Inputs) other.ask(new Request.Sample()))
+        .inputs().stream()
+            .flatMap(input -> other.owner().pages().bytesOf(input).stream())
+            .anyMatch(input -> fits(Payload.decode(input).value()));
   }
 
   private boolean fits(byte @Nullable [] input) {

@@ -9,6 +9,9 @@ import io.supervised.OverloadedException;
 import io.supervised.SerializationException;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.core.Answer;
+import io.supervised.job.core.Request;
+import io.supervised.job.core.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -59,9 +62,9 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @throws IllegalStateException if the job cannot commit with the JTA transaction of this thread; see {@link #outsideTransaction}
    */
   public Job<R> submit(String id, I input) {
-    Job<R> job = job(id);
-    queue.submit(job.entityId(), new Submission(queue.encode(input), placement));
-    return job;
+    Subject job = Subject.job(JobIds.checked(id));
+ queue.submit(job, new Submission(queue.encode(input), placement));
+ return new Job<>(queue, job);
   }
 
   /**
@@ -71,7 +74,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @throws IllegalArgumentException if the id is invalid
    */
   public Job<R> job(String id) {
-    return new Job<>(queue, JobIds.ofJob(queue.name(), id));
+    return new Job<>(queue, Subject.job(JobIds.checked(id)));
   }
 
   /**
@@ -81,7 +84,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @throws IllegalArgumentException if the id is invalid
    */
   public Batch<I, R> batch(String id) {
-    return new Batch<>(queue, JobIds.ofBatch(queue.name(), id), placement);
+    return new Batch<>(queue, Subject.batch(JobIds.checked(id)), placement);
   }
 
   /**
@@ -106,7 +109,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   public WorkQueue<I, R> forKey(String key) {
     return with(
         placement.priority(),
-        Turn.digestOf(requireNonNull(key, "key")),
+        Placement.digestOf(requireNonNull(key, "key")),
         placement.start(),
         placement.delay());
   }
@@ -152,13 +155,12 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   }
 
   /**
-   * {@return the number of jobs with a status} The cost grows with that number.
+   * {@return the number of jobs with a status} 
    *
    * @param status not null
    */
   public long count(JobStatus status) {
-    queue.checkRoles();
-    return queue.index().count(status);
+    return ((Answer.Condition) queue.query(new Request.Survey())).count(status.toCore());
   }
 
   /**
@@ -167,20 +169,17 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @param status not null
    */
   public Stream<Job<R>> jobs(JobStatus status) {
-    queue.checkRoles();
-    return queue.index().with(status).ids().map(id -> new Job<R>(queue, id));
+    return queue.jobs(status).map(job -> new Job<R>(queue, job));
   }
 
   /** Starts no further job until {@link #resume}, also after a restart. Running jobs continue, and submissions are accepted. */
   public void pause() {
-    queue.checkRoles();
-    queue.dispatcher().setPaused(true);
+    queue.pause(true);
   }
 
   /** Ends a {@link #pause}. */
   public void resume() {
-    queue.checkRoles();
-    queue.dispatcher().setPaused(false);
+    queue.pause(false);
   }
 
   @Override

@@ -1,8 +1,8 @@
 /**
  * Job queues for the whole cluster; see {@link io.supervised.job.Jobs} and {@link io.supervised.job.JobQueue}.
  *
- * <p>Internally, each job is a {@code JobEntity}. The {@code QueueEntity} of its queue finds it by an indexed query, and
- * grants it to the {@code JobWorker} of a node that has room, where an {@code Attempt} runs the handler.
+ * <p>Internally, each queue has one owner, which commits many jobs at a time. A request reaches it through the
+ * {@code QueueGateway} of a node, and the {@code JobWorker} of a node with room runs an {@code Attempt}.
  */
 @Library
 @NullMarked

@@ -1,0 +1,15 @@
+package io.supervised.job;
+
+/** How an attempt has ended, as the metrics count it. */
+enum AttemptResult {
+  SUCCEEDED,
+  /** It has used up an attempt, and another follows. */
+  RETRIED,
+  FAILED,
+  /** Its node has stopped, so the job waits in its old place. */
+  STOPPED,
+  /** The node cannot read the input, so the job waits for another release. */
+  POSTPONED,
+  /** The job was cancelled. */
+  ABANDONED
+}
