@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Supervised;
-import io.supervised.job.Protocol.Placement;
-import io.supervised.job.Protocol.Submission;
 import io.supervised.job.Scripts.Scripted;
 import io.supervised.job.Scripts.Task;
 import io.supervised.junit.SupervisedCluster;
@@ -216,7 +214,7 @@ class AroundHandlerTest {
   }
 
   private QueueReading reading() {
-    return node.get(LocalQueues.class).readings().stream()
+    return node.get(QueueCatalog.class).readings().stream()
         .filter(each -> each.queue().equals("serial"))
         .findAny()
         .orElseThrow();
@@ -253,10 +251,7 @@ class AroundHandlerTest {
   void a_value_that_cannot_be_read_or_written_is_reported_as_that() {
     Job<List<String>> stale = node.get(Jobs.class).of(Stale.class).submit("stale", "one");
     byte[] text = node.supervisor().codec(Serial.class).encode("the input of another release");
-    node.supervisor()
-        .entities(JobEntity.class)
-        .get("serial/other")
-        .submit(new Submission(text, Placement.USUAL));
+    Scripts.submitEncoded(node.get(Gateways.class).of("serial"), "other", text);
 
     assertThatThrownBy(() -> resultOf(stale))
         .hasMessageContainingAll("SUPV08939", "ConcurrentModificationException");

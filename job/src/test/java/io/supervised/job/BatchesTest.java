@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SupervisedEntity;
-import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Scripts.Scripted;
 import io.supervised.job.Scripts.Task;
+import io.supervised.job.core.Request;
+import io.supervised.job.core.Subject;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.workflow.Retry;
@@ -125,7 +126,7 @@ class BatchesTest {
     assertThat(batch.results()).containsExactly("a", "b");
 
     cluster.elapse(Duration.ofDays(4));
-    assertThat(cluster.node(0).supervisor().entities(JobEntity.class).ids()).isEmpty();
+    assertThat(queue.count(JobStatus.SUCCEEDED)).isZero();
     assertThatThrownBy(batch::progress).hasMessageStartingWith("SUPV08908");
   }
 
@@ -133,9 +134,9 @@ class BatchesTest {
   void a_new_batch_adopts_no_job_of_an_expired_one_with_its_id() {
     Batch<Task, String> batch = queue.batch("nightly");
     awaited(batch.submit(List.of(scripts.returning("old"))).whenDone(SOON));
-    cluster.elapse(Duration.ofHours(13));
-    cluster.node(0).supervisor().terminateChild("supervised-job-batch/resize:nightly");
+    cluster.elapse(Duration.ofHours(23));
     assertThat(batch.job(0).status()).isEqualTo(JobStatus.SUCCEEDED);
+    cluster.elapse(Duration.ofHours(1));
 
     awaited(batch.submit(List.of(scripts.returning("new"))).whenDone(SOON));
 
@@ -144,12 +145,7 @@ class BatchesTest {
 
   @Test
   void a_cancellation_reaches_running_waiting_and_missing_jobs() {
-    cluster
-        .node(0)
-        .supervisor()
-        .entities(BatchEntity.class)
-        .get("resize:torn")
-        .open(new Opening(3));
+    var _ = cluster.node(0).get(Gateways.class).of("resize").ask(new Request.Open(Subject.batch("torn"), 3, JobQueue.UNLIMITED));
     Batch<Task, String> torn = queue.batch("torn");
     Batch<Task, String> batch =
         queue.batch("many").submit(Collections.nCopies(450, scripts.blocking()));

@@ -142,7 +142,7 @@ class ClusterTest {
   @Test
   void a_worker_that_has_stopped_causes_no_warning() {
     cluster.elapse(Duration.ofSeconds(1));
-    TestNode dispatcher = cluster.nodeOf("supervised-job-queue/perNode");
+    TestNode dispatcher = cluster.nodeOf("supervised-queue/perNode");
     Child<JobWorker> stopped =
         JobWorker.on(dispatcher.supervisor(), cluster.another(dispatcher).name());
     assertThat(dispatcher.supervisor().terminateChild(stopped.name())).isTrue();
@@ -150,7 +150,7 @@ class ClusterTest {
     submitBlocking(queue(PerNode.class), "all", 10);
     scripts.awaitRunning(4);
     // It fails after the dispatcher's call, which has the same deadline.
-    assertThatThrownBy(() -> stopped.run(worker -> worker.wake("perNode")))
+    assertThatThrownBy(() -> stopped.run(worker -> worker.nudge("perNode")))
         .isInstanceOf(NotExecutedException.class);
 
     assertThat(log.with("SUPV00187")).isEmpty();
@@ -175,9 +175,9 @@ class ClusterTest {
     assertThat(scripts.starts).hasSize(5);
 
     cluster
-        .nodeOf("supervised-job-queue/metered")
+        .nodeOf("supervised-queue/metered")
         .supervisor()
-        .restartChild("supervised-job-queue/metered");
+        .restartChild("supervised-queue/metered");
     cluster.elapse(Duration.ofSeconds(20));
     assertThat(scripts.starts).hasSize(5);
     cluster.elapse(Duration.ofSeconds(60));

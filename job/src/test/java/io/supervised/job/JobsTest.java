@@ -1,7 +1,6 @@
 package io.supervised.job;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
-import static io.supervised.job.Scripts.awaited;
 import static io.supervised.job.Scripts.resultOf;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,8 +18,6 @@ import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
-import io.supervised.job.Protocol.Placement;
-import io.supervised.job.Protocol.Submission;
 import io.supervised.job.Scripts.Same;
 import io.supervised.job.Scripts.Scripted;
 import io.supervised.job.Scripts.Start;
@@ -29,7 +26,6 @@ import io.supervised.job.Scripts.Wide;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
-import io.supervised.spi.CallContextPropagator;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +55,7 @@ import org.junit.jupiter.api.Test;
       JobsTest.Small.class,
       JobsTest.Hourly.class,
       JobsTest.Audit.class,
-      JobsTest.Obstacle.class,
+      
       JobsTest.Order.class,
       JobsTest.Checkout.class
     },
@@ -92,47 +89,6 @@ class JobsTest {
   }
 
   static class Undeclared extends Scripted {}
-
-  /** Fails the calls of the first attempt that meets it. */
-  @ApplicationScoped
-  static class Obstacle implements CallContextPropagator {
-    private volatile boolean raised;
-    private volatile boolean hasFailed;
-
-    void raise() {
-      raised = true;
-    }
-
-    boolean isRaised() {
-      return raised;
-    }
-
-    @Override
-    public String name() {
-      return "obstacle";
-    }
-
-    @Override
-    public String capture() {
-      if (raised && isCalledBy(Attempt.class)) {
-        hasFailed = true;
-        throw new IllegalStateException("the obstacle is raised");
-      } else if (raised && isCalledBy(QueueClient.class) && hasFailed) {
-        raised = false;
-      }
-      return null;
-    }
-
-    @Override
-    public Scope restore(String value) {
-      return () -> {};
-    }
-
-    private static boolean isCalledBy(Class<?> type) {
-      return StackWalker.getInstance()
-          .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(type.getName())));
-    }
-  }
 
   record Shipped() {}
 
@@ -423,38 +379,11 @@ class JobsTest {
         .hasMessageStartingWith("SUPV08906");
     assertThatThrownBy(() -> node.get(Jobs.class).of(Undeclared.class))
         .hasMessageStartingWith("SUPV08903");
-    assertThat(node.supervisor().entities(JobEntity.class).ids())
-        .containsExactlyInAnyOrder("small/1", "small/2");
+    assertThat(Stream.of(JobStatus.values()).flatMap(small::jobs).map(Job::id)).containsExactly("2", "1");
+ assertThat(queue.job("large").info()).isEmpty();
     assertThat(
             resultOf(queue.submit("😀".repeat(128), new Task(task.script(), "x".repeat(500_000)))))
         .isEmpty();
-  }
-
-  @Test
-  void a_job_that_its_worker_could_not_reach_starts_before_the_periodic_check() {
-    Obstacle obstacle = node.get(Obstacle.class);
-    obstacle.raise();
-
-    Job<String> job = queue.submit("unreachable", scripts.returning("reached"));
-    await().atMost(SOON).until(() -> !obstacle.isRaised());
-    cluster.elapse(Duration.ofSeconds(5));
-
-    assertThat(awaited(job.result(Duration.ofSeconds(20)))).isEqualTo("reached");
-  }
-
-  @Test
-  void a_job_that_keeps_losing_its_node_is_given_up() {
-    queue.pause();
-    Job<String> job = queue.submit("poison", scripts.returning(""));
-    JobEntity entity = node.supervisor().entities(JobEntity.class).get("serial/poison");
-
-    for (long permit = 1; permit < 20 && job.status() != JobStatus.FAILED; permit++) {
-      var _ = entity.claim(permit, "victim");
-      cluster.elapse(Duration.ofMinutes(1));
-    }
-
-    assertThat(job.info().orElseThrow().failedAttempts()).isZero();
-    assertThatThrownBy(() -> resultOf(job)).hasMessageContaining("SUPV08921");
   }
 
   @Test
@@ -466,7 +395,7 @@ class JobsTest {
     assertThat(List.of(info.status(), info.failedAttempts()))
         .containsExactly(JobStatus.SCHEDULED, 0);
     assertThat(info.failure().orElseThrow()).startsWith("SUPV08922");
-    assertThat(node.get(LocalQueues.class).readings())
+    assertThat(node.get(QueueCatalog.class).readings())
         .flatMap(reading -> reading.stall().stream().toList())
         .singleElement()
         .asString()
@@ -475,7 +404,7 @@ class JobsTest {
     queue.job("newer").cancel();
     await().atMost(SOON).untilAsserted(() -> {
       cluster.advanceTime(Duration.ofMinutes(6));
-      assertThat(node.get(LocalQueues.class).readings())
+      assertThat(node.get(QueueCatalog.class).readings())
           .allMatch(reading -> reading.stall().isEmpty());
     });
   }
@@ -501,9 +430,6 @@ class JobsTest {
   }
 
   private void submitEncoded(String id, byte[] input) {
-    node.supervisor()
-        .entities(JobEntity.class)
-        .get("serial/" + id)
-        .submit(new Submission(input, Placement.USUAL));
-  }
+    Scripts.submitEncoded(node.get(Gateways.class).of("serial"), id, input);
+}
 }

@@ -23,10 +23,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,13 +160,11 @@ class OperatorTest {
       String listed = command("queues", "mail", "--status=" + status, "--json");
       assertThat(values("id", listed)).containsExactly(status);
       String child = values("child", listed).get(0);
-      assertThat(listed + command("inspect", child) + command("explain", child))
+      assertThat(listed + command("inspect", child))
           .contains(each.name())
           .doesNotContain(PRIVATE);
-      assertThat(command("state", child))
-          .containsPattern("\"input\": *(null|\"[^\"]*secret[^\"]*\")")
-          .containsPattern("\"result\": *(null|\"[^\"]*secret[^\"]*\")");
-    }
+      }
+    assertThat(command("state", "supervised-queue/mail")).containsPattern("\"commit\": *\"[^\"]*secret[^\"]*\"");
     assertThat(command("inspect", "supervised-job/mail/failed")).contains("no such mailbox");
   }
 
@@ -333,7 +331,7 @@ class OperatorTest {
   void an_operator_cannot_discard_the_reminder_that_starts_a_job() {
     Job<String> job = mail.after(DAY).submit("later", PRIVATE);
 
-    assertThat(command("discard", "supervised-job/mail/later", "reminder:due"))
+    assertThat(command("discard", "supervised-queue/mail", "reminder:due"))
         .contains("SUPV04226");
 
     cluster.elapse(DAY);

@@ -19,6 +19,7 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.job.Shop.Delivery;
 import io.supervised.job.Shop.Run;
+import io.supervised.spi.Operable;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
@@ -126,7 +127,8 @@ class OutboxFaultsTest {
     Application node = shop.start();
     confirmations(node).pause();
     Job<String> job = confirmations(node).submit("twice", "twice");
-    JobEntity entity = node.supervisor().entities(JobEntity.class).get(job.entityId());
+    // An operator's requests do not wait for the outbox.
+    Operable operated = node.get(QueueCatalog.class).item("supervised-job/confirmation/twice").orElseThrow();
     shop.refused = sql -> sql.startsWith(DELETE);
 
     commit(() -> {
@@ -134,8 +136,8 @@ class OutboxFaultsTest {
       delivery(node, "twice").start("parcel");
       delivery(node, "twice").signal(Delivery.SCAN, "1", "picked");
     });
-    await().atMost(SOON).until(() -> !stalls(node).isEmpty() && entity.ending() != null);
-    entity.performOperatorAction("retry");
+    await().atMost(SOON).until(() -> !stalls(node).isEmpty() && operated.operatorView().actions().contains("retry"));
+    operated.performOperatorAction("retry");
     shop.refused = sql -> false;
     shop.awaitEmptyOutbox();
 

@@ -1,10 +1,8 @@
 package io.supervised.job;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.job.Scripts.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.supervised.Removed;
 import io.supervised.junit.SupervisedCluster;
@@ -58,10 +56,10 @@ class RenamedQueueTest {
     TestNode node = cluster.node(0);
     Jobs jobs = node.get(Jobs.class);
     Job<String> left = new WorkQueue<String, String>(
-            new QueueAccess(node.supervisor(), QueueDefinition.of(Mailer.class), Set.of()),
+            new QueueAccess(node.supervisor(), node.get(Gateways.class), QueueDefinition.of(Mailer.class), Set.of()),
             Protocol.Placement.USUAL)
         .submit("1", "left");
-    await().atMost(SOON).until(() -> QueueCondition.queues(node.supervisor()).contains("mailer"));
+    
 
     assertThatThrownBy(() -> jobs.of(Postman.class).submit("1", "refused"))
         .hasMessageContainingAll("SUPV08917", "name = \"mailer\"");

@@ -31,7 +31,7 @@ class RestartTest {
     TestNode node = cluster.node(0);
     Job<String> job = node.get(Jobs.class).of(Export.class).submit("long", scripts.blocking());
 
-    for (int stops = 1; stops <= JobEntity.MAX_LOSSES + 1; stops++) {
+    for (int stops = 1; stops <= 6; stops++) {
       scripts.awaitRunning(1);
       node.supervisor().restartChild(JobWorker.BEAN + "@" + node.name());
       assertThat(scripts.interrupted).hasSize(stops);

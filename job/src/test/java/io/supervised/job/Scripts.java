@@ -4,6 +4,9 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Supervisor;
+import io.supervised.job.core.Request;
+import io.supervised.job.core.Subject;
+import io.supervised.job.owner.Payload;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +99,11 @@ final class Scripts {
 
   void awaitRunning(int jobs) {
     await().atMost(SOON).until(() -> running.get() == jobs);
+  }
+
+  /** Submits an input as another release has encoded it. */
+  static void submitEncoded(QueueGateway queue, String id, byte[] input) {
+    var _ = queue.ask(new Request.Submit(Subject.job(id), new Payload(input, List.of()).encode(), Protocol.Placement.USUAL.toPlace(), JobQueue.UNLIMITED));
   }
 
   static <T> T awaited(CompletionStage<T> stage) {

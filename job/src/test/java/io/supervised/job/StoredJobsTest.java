@@ -105,8 +105,8 @@ class StoredJobsTest {
       return;
     }
 
-    // The worker creates the dispatchers, which must not count as the children of a used cluster.
-    await().atMost(SOON).until(() -> QueueCondition.queues(node.supervisor()).size() == 2);
+    // A queue that was only read must not count as the child of a used cluster.
+    assertThat(print.count(JobStatus.WAITING)).isZero();
     backup.restore();
 
     assertThat(resultOf(print.job("succeeded"))).isEqualTo(new Page("a!"));

@@ -4,7 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.job.Scripts.awaited;
 import static io.supervised.job.Scripts.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.supervised.Callback;
 import io.supervised.CallerIdentity;
@@ -102,7 +101,7 @@ class StoredReferencesTest {
       backup.write();
       return;
     }
-    await().atMost(SOON).until(() -> QueueCondition.queues(node.supervisor()).size() == 1);
+    
     backup.restore();
 
     held.resume();

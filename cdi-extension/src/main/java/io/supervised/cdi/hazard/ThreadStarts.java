@@ -2,6 +2,7 @@ package io.supervised.cdi.hazard;
 
 import io.supervised.Child;
 import io.supervised.Entities;
+import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.hazard.ValueFlow.Value;
 import io.supervised.engine.base.stub.MemberUse.Kind;
@@ -122,15 +123,19 @@ final class ThreadStarts {
     return BaseStream.class.isAssignableFrom(site.owner());
   }
 
-  /** Whether a site passes any work to another thread. Unlike what that work reaches, this is the same for all callers. */
+  /**
+   * Whether a site passes any work to another thread. Unlike what that work reaches, this is the same for all callers. A
+   * library of this product does so only for what must not join the caller's work.
+   */
   static boolean startsTask(CallGraph graph, Site site) {
     return site.usesMethod()
         && (site.owner() == StreamSupport.class
             || isStarting(site)
-            || callsAsynchronousMethod(graph, site));
-  }
+            || callsAsynchronousMethod(graph, site))
+ && !ProductClasses.contains(site.in().getDeclaringClass().getName());
+ }
 
-  private boolean startsCallingTask(Site site) {
+ private boolean startsCallingTask(Site site) {
     Class<?> owner = site.owner();
     if (!startsTask(graph, site)) {
       return false;

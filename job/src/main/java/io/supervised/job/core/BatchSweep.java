@@ -3,6 +3,7 @@ package io.supervised.job.core;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.job.rows.Rows;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cancellation or deletion of all jobs of a batch, which takes many turns.
@@ -18,11 +19,17 @@ record BatchSweep(String id, long batch, long cancelledAt, int next) {
         requireNonNull(in.text()), Keys.lastNumberIn(row.key()), in.number(), in.integer());
   }
 
+  /** Null unless that batch is being swept. */
+  static @Nullable BatchSweep of(QueueState state, long batch) {
+    String key = Keys.of(Keys.SWEEP, batch);
+    byte[] row = batch == 0 ? null : state.rows.get(key);
+    return row == null ? null : decode(new Rows.Row(key, row));
+  }
+
   /** Whether a job that has not ended is as good as cancelled. */
   static boolean cancels(QueueState state, JobRow job) {
-    String key = Keys.of(Keys.SWEEP, job.batch);
-    byte[] row = job.batch == 0 ? null : state.rows.get(key);
-    return row != null && decode(new Rows.Row(key, row)).cancels(job);
+    BatchSweep sweep = of(state, job.batch);
+    return sweep != null && sweep.cancels(job);
   }
 
   boolean cancels(JobRow job) {

@@ -68,6 +68,9 @@ final class Commands {
     if (!pages.isUsable(request.value())) {
       return Plain.STALE_PAGE;
     }
+    if (request.subject().isInBatch()) {
+      var _ = jobs.findOrWithdraw(request.subject());
+    }
     JobRow job = jobs.prepare(request.subject());
     if (job == null) {
       supply(requireNonNull(jobs.find(request.subject())), request.value(), request.place());
@@ -164,8 +167,8 @@ final class Commands {
   }
 
   private Answer onJob(Subject subject, Function<JobRow, Answer> action) {
-    JobRow job = jobs.find(subject);
-    return job == null ? Plain.UNKNOWN : action.apply(job);
+    JobRow job = jobs.findOrWithdraw(subject);
+ return job == null ? Plain.UNKNOWN : action.apply(job);
   }
 
   private Answer cancel(JobRow job) {
@@ -198,8 +201,7 @@ final class Commands {
     if (job == null) {
       return onJob(subject, this::cancel);
     }
-    job.withdrawn = true;
-    jobs.add(job, Status.CANCELLED, state.now);
+    var _ = jobs.withdraw(job);
     return Done.ALONE;
   }
 
@@ -225,10 +227,8 @@ final class Commands {
       return false;
     }
     Subject member = new Subject(sweep.id(), sweep.next());
-    JobRow job = jobs.find(member);
-    if (job == null) {
-      var _ = withdraw(member);
-    } else if (sweep.cancels(job)) {
+    JobRow job = requireNonNull(jobs.findOrWithdraw(member));
+ if (sweep.cancels(job)) {
       var _ = cancel(job);
     }
     return true;

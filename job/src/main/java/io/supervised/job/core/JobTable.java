@@ -55,6 +55,23 @@ final class JobTable {
     return job == null || (job.batch == 0 && hasExpired(job)) ? null : job;
   }
 
+  /** As {@link #find}, but it creates a job that the cancellation of its batch has not reached yet. */
+  @Nullable
+  JobRow findOrWithdraw(Subject subject) {
+    JobRow job = find(subject);
+    BatchRow batch = job == null && subject.isInBatch() ? batches.find(subject.id()) : null;
+    return batch != null && subject.index() < batch.size && BatchSweep.of(state, batch.number) != null
+        ? withdraw(requireNonNull(prepare(subject)))
+        : job;
+  }
+
+  /** Adds a prepared job as cancelled. */
+  JobRow withdraw(JobRow job) {
+    job.withdrawn = true;
+    add(job, Status.CANCELLED, state.now);
+    return job;
+  }
+
   private @Nullable JobRow stored(Subject subject) {
     BatchRow batch = subject.isInBatch() ? batches.find(subject.id()) : null;
     byte[] number = subject.isInBatch() && batch == null

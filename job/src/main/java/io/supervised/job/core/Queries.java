@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Answers the requests that change no row. */
+/** Answers the requests that only ask. */
 final class Queries {
 
   private final QueueState state;
@@ -34,7 +34,7 @@ final class Queries {
   Answer look(Request.Look request, String node) {
     Subject subject = request.subject();
     BatchRow batch = subject.isBatch() ? batches.find(subject.id()) : null;
-    JobRow job = subject.isBatch() ? null : jobs.find(subject);
+    JobRow job = subject.isBatch() ? null : jobs.findOrWithdraw(subject);
     if (job == null && (batch == null || batch.size == BatchRow.UNOPENED)) {
       return Plain.UNKNOWN;
     }

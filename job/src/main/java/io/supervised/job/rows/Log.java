@@ -1,5 +1,7 @@
 package io.supervised.job.rows;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,7 +60,7 @@ final class Log {
   }
 
   private static String nameOf(long slot) {
-    return "log/" + slot % RING;
+    return "log/" + Math.floorMod(slot, RING);
   }
 
   /** Passes on the changes of all slots in their order, and the exception for each that is lost. */
@@ -130,9 +132,11 @@ final class Log {
   /** Overwrites the slots before one, which must be given up, and returns whether that is done. */
   boolean erase(long before, long now) {
     if (erasure == null && erased < before && commits.isDurable(freedIn, now)) {
-      long first = Math.max(erased, to - RING);
+      long first = to - RING; // a former owner may have written slots that no durable commit names
       erasure = new Task<>(host, () -> {
-        LongStream.range(first, before).forEach(slot -> store(slot, NONE));
+        LongStream.range(first, before)
+.filter(slot -> requireNonNullElse(host.store().read(nameOf(slot)), NONE).length > 0)
+.forEach(slot -> store(slot, NONE));
         return before;
       });
     }
