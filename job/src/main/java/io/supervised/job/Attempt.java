@@ -105,7 +105,8 @@ final class Attempt implements JobContext {
       if (!mayBegin() || (grant.probation() > 0 && !awaitTrial())) {
         return Notice.of(grant, Event.RETURNED);
       }
-      Optional<Payload> input = repeating(() -> owner.pages().bytesOf(grant.input())).map(Payload::decode);
+      Optional<Payload> input =
+          repeating(() -> owner.pages().bytesOf(grant.input())).map(Payload::decode);
       if (input.isEmpty()) {
         return failed(AttemptMessages.inputLost(), new NoSuchElementException(), true);
       }
@@ -183,9 +184,9 @@ final class Attempt implements JobContext {
     byte[] result = null;
     Throwable thrown = null;
     if (!enterHandler()) {
- return Notice.of(grant, Event.RETURNED);
-}
- try {
+      return Notice.of(grant, Event.RETURNED);
+    }
+    try {
       result = worker
           .activation()
           .runHandler(call(), () -> Optional.ofNullable(invoke(input)))
@@ -261,19 +262,28 @@ final class Attempt implements JobContext {
     return new AttemptLog(worker.activation(), name(), context);
   }
 
-  private Notice failed( String reason, Throwable thrown, boolean permanent) {
+  private Notice failed(String reason, Throwable thrown, boolean permanent) {
     if (permanent || attempt() >= queue.maxAttempts()) {
       log().failedForGood(reason, thrown);
-      return verdict(AttemptResult.FAILED, permanent ? Event.REJECTED : Event.EXHAUSTED, reason, Duration.ZERO);
+      return verdict(
+          AttemptResult.FAILED,
+          permanent ? Event.REJECTED : Event.EXHAUSTED,
+          reason,
+          Duration.ZERO);
     }
     log().failed(attempt(), queue.maxAttempts(), reason, thrown);
     return verdict(AttemptResult.RETRIED, Event.RETRIED, reason, queue.backoffAfter(attempt()));
   }
 
-  private Notice verdict(AttemptResult result, Event event, @Nullable String failure, Duration delay) {
+  private Notice verdict(
+      AttemptResult result, Event event, @Nullable String failure, Duration delay) {
     worker.local().count(queue.name(), result);
     return new Notice(
-        grant.fence(), event, null, failure == null ? null : AttemptMessages.shorten(failure), Micros.of(delay));
+        grant.fence(),
+        event,
+        null,
+        failure == null ? null : AttemptMessages.shorten(failure),
+        Micros.of(delay));
   }
 
   // ---- interruptions
@@ -316,7 +326,9 @@ final class Attempt implements JobContext {
   }
 
   private synchronized boolean hasSurvived() {
-    return onTrial.get() && thread != null && System.nanoTime() - since > TimeUnit.MICROSECONDS.toNanos(grant.probation());
+    return onTrial.get()
+        && thread != null
+        && System.nanoTime() - since > TimeUnit.MICROSECONDS.toNanos(grant.probation());
   }
 
   /** Returns the thread of the handler once, when it has become overdue. */

@@ -78,7 +78,12 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
     if (inputs.size() > MAX_SIZE) {
       throw Messages.batchTooLarge(this, inputs.size());
     }
-    queue().submitBatch(subject, inputs.stream().map(input -> new Submission(queue().encode(input), placement)).toList());
+    queue()
+        .submitBatch(
+            subject,
+            inputs.stream()
+                .map(input -> new Submission(queue().encode(input), placement))
+                .toList());
     return this;
   }
 
@@ -108,7 +113,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   }
 
   /**
-   * {@return copies of the results, in the order of the inputs} 
+   * {@return copies of the results, in the order of the inputs}
    *
    * @throws JobFailure for the first job that has failed or was cancelled
    * @throws IllegalStateException if a job has not ended
@@ -117,11 +122,14 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   public List<R> results() {
     List<R> results = new ArrayList<>();
     for (int size = progress().total(); results.size() < size; ) {
-      Answer.JobViews next = (Answer.JobViews) queue().query(new Request.LookFrom(new Subject(subject.id(), results.size())));
+      Answer.JobViews next = (Answer.JobViews)
+          queue().query(new Request.LookFrom(new Subject(subject.id(), results.size())));
       if (next.jobs().isEmpty()) {
         throw Messages.unknown(job(results.size()));
       }
-      next.jobs().stream().limit(size - results.size()).forEach(each -> results.add(job(each.job().index()).resultIn(each)));
+      next.jobs().stream()
+          .limit(size - results.size())
+          .forEach(each -> results.add(job(each.job().index()).resultIn(each)));
     }
     return results;
   }
@@ -157,7 +165,9 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Batch<?, ?> batch && queue.equals(batch.queue) && subject.equals(batch.subject);
+    return other instanceof Batch<?, ?> batch
+        && queue.equals(batch.queue)
+        && subject.equals(batch.subject);
   }
 
   @Override
@@ -200,7 +210,8 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
     @Override
     public Batch fromStored(Stored stored) {
       String queue = JobIds.queueOf(stored.batch);
-      return new Batch<>(() -> jobs.named(queue), queue, JobIds.batchNamed(stored.batch), stored.placement);
+      return new Batch<>(
+          () -> jobs.named(queue), queue, JobIds.batchNamed(stored.batch), stored.placement);
     }
   }
 }

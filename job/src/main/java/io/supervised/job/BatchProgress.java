@@ -1,7 +1,7 @@
 package io.supervised.job;
 
 /**
- * The numbers of jobs in a batch. 
+ * The numbers of jobs in a batch.
  *
  * @param total all jobs
  * @param succeeded those that have a result

@@ -13,8 +13,8 @@ import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
 import io.supervised.job.Protocol.Withdrawal;
-import io.supervised.job.core.Answer.Plain;
 import io.supervised.job.core.Answer;
+import io.supervised.job.core.Answer.Plain;
 import io.supervised.job.core.Request;
 import io.supervised.job.core.Status;
 import io.supervised.job.core.Subject;
@@ -64,8 +64,9 @@ record FormerQueue(Supervisor supervisor, String queue) {
         case Request.Look look -> look(look.subject(), false);
         case Request.LookFrom look ->
           new Answer.JobViews(
-              look(look.subject(), true) instanceof Answer.JobView job ? List.of(job) : List.of(), "");
-        
+              look(look.subject(), true) instanceof Answer.JobView job ? List.of(job) : List.of(),
+              "");
+
         case Request.Survey _ -> condition();
         case Request.Pause pause -> {
           dispatcher().ifPresent(dispatcher -> dispatcher.setPaused(pause.paused()));
@@ -86,7 +87,8 @@ record FormerQueue(Supervisor supervisor, String queue) {
           : Plain.EXISTS;
     }
     return capacity == JobQueue.UNLIMITED
-            || index().count(JobStatus.WAITING) + index().count(JobStatus.SCHEDULED) + jobs <= capacity
+            || index().count(JobStatus.WAITING) + index().count(JobStatus.SCHEDULED) + jobs
+                <= capacity
         ? Plain.CREATED
         : Plain.FULL;
   }
@@ -103,7 +105,9 @@ record FormerQueue(Supervisor supervisor, String queue) {
         place.key(),
         place.start() == 0 ? null : Micros.toInstant(place.start()),
         Duration.of(place.delay(), ChronoUnit.MICROS));
-    job(request.subject()).proxy().submit(new Submission(Payload.decode(request.value().bytes()).value(), placement));
+    job(request.subject())
+        .proxy()
+        .submit(new Submission(Payload.decode(request.value().bytes()).value(), placement));
     return Plain.CREATED;
   }
 
@@ -130,7 +134,8 @@ record FormerQueue(Supervisor supervisor, String queue) {
   }
 
   private Answer listen(Request.Listen request) {
-    Callback callback = (Callback) new Postings(supervisor).decode(requireNonNull(Payload.decode(request.value().bytes()).value()));
+    Callback callback = (Callback) new Postings(supervisor)
+        .decode(requireNonNull(Payload.decode(request.value().bytes()).value()));
     if (look(request.subject(), false) == Plain.UNKNOWN) {
       return Plain.UNKNOWN;
     } else if (request.subject().isBatch()) {
@@ -148,14 +153,17 @@ record FormerQueue(Supervisor supervisor, String queue) {
           .entities(BatchEntity.class)
           .read(name, BatchEntity.Committed.class)
           .map(batch -> batch.tally().progress())
-          .<Answer>map(all -> new Answer.BatchView(all.total(), all.succeeded(), all.failed(), all.cancelled()))
+          .<Answer>map(all ->
+              new Answer.BatchView(all.total(), all.succeeded(), all.failed(), all.cancelled()))
           .orElse(Plain.UNKNOWN);
     }
-    JobEntity.Committed job = index().jobs().read(name, JobEntity.Committed.class).orElse(null);
+    JobEntity.Committed job =
+        index().jobs().read(name, JobEntity.Committed.class).orElse(null);
     if (job == null || job.status() == null) {
       return Plain.UNKNOWN;
     }
-    Ending ending = withResult && job.status() == JobStatus.SUCCEEDED ? job(subject).proxy().ending() : null;
+    Ending ending =
+        withResult && job.status() == JobStatus.SUCCEEDED ? job(subject).proxy().ending() : null;
     return new Answer.JobView(
         subject,
         job.status().toCore(),
@@ -173,8 +181,12 @@ record FormerQueue(Supervisor supervisor, String queue) {
   @SuppressWarnings("NullAway") // the conditions exclude null
   CompletableFuture<?> awaitEnd(Subject subject, Duration timeout) {
     return subject.isBatch()
-        ? batch(subject).<BatchProgress>await(BatchEntity::outcome, Objects::nonNull, timeout).toCompletableFuture()
-        : job(subject).<Ending>await(JobEntity::ending, Objects::nonNull, timeout).toCompletableFuture();
+        ? batch(subject)
+            .<BatchProgress>await(BatchEntity::outcome, Objects::nonNull, timeout)
+            .toCompletableFuture()
+        : job(subject)
+            .<Ending>await(JobEntity::ending, Objects::nonNull, timeout)
+            .toCompletableFuture();
   }
 
   /** With the result of a job. */
@@ -185,12 +197,24 @@ record FormerQueue(Supervisor supervisor, String queue) {
   Answer.JobViews list(Request.ListJobs request) {
     Status status = request.status();
     QueryPage<JobIndex.Listed> page = index()
-        .page(JobStatus.of(status), request.cursor().isEmpty() ? null : request.cursor(), request.limit());
+        .page(
+            JobStatus.of(status),
+            request.cursor().isEmpty() ? null : request.cursor(),
+            request.limit());
     boolean retryable = status == Status.FAILED || status == Status.CANCELLED;
     return new Answer.JobViews(
         page.rows().stream()
             .map(row -> new Answer.JobView(
-                JobIds.jobNamed(row.id()), status, row.time(), 0, 0, null, retryable, null, 0, null))
+                JobIds.jobNamed(row.id()),
+                status,
+                row.time(),
+                0,
+                0,
+                null,
+                retryable,
+                null,
+                0,
+                null))
             .toList(),
         page.next().orElse(""));
   }
@@ -202,10 +226,12 @@ record FormerQueue(Supervisor supervisor, String queue) {
         .orElseGet(() -> new QueueEntity.Committed(false, new Grants()));
     Grants grants = dispatcher.grants();
     return new Answer.Condition(
-Micros.of(Instant.now()),
+        Micros.of(Instant.now()),
         dispatcher.paused(),
         Stream.of(JobStatus.values()).collect(Collectors.toMap(JobStatus::toCore, index()::count)),
-        index().page(JobStatus.WAITING, null, 1).rows().stream().mapToLong(JobIndex.Listed::time).sum(),
+        index().page(JobStatus.WAITING, null, 1).rows().stream()
+            .mapToLong(JobIndex.Listed::time)
+            .sum(),
         grants.lastGrant(),
         0,
         grants.permits(),

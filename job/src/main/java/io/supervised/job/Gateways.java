@@ -82,14 +82,21 @@ public class Gateways implements QueueOwner.Retention {
     List<String> context = postings.context(queue);
     List<Request> requests = letters.stream()
         .map(each -> postings.request(
-            JobIds.parse(each.subject()), postings.decode(each.message()), each.id(), context, JobQueue.UNLIMITED))
+            JobIds.parse(each.subject()),
+            postings.decode(each.message()),
+            each.id(),
+            context,
+            JobQueue.UNLIMITED))
         .toList();
     List<Answer> answers = of(queue).ask(requests);
     List<Letter> early = new ArrayList<>();
     for (int at = 0; at < answers.size(); at++) {
-      if (answers.get(at) instanceof Answer.OtherSize other && requests.get(at) instanceof Request.Open open) {
-        Messages.logBatchNotOpened(Messages.otherBatchSize(JobIds.describe(queue, open.subject()), other.size(), open.size()));
-      } else if (answers.get(at) == Answer.Plain.UNKNOWN && requests.get(at) instanceof Request.Listen) {
+      if (answers.get(at) instanceof Answer.OtherSize other
+          && requests.get(at) instanceof Request.Open open) {
+        Messages.logBatchNotOpened(Messages.otherBatchSize(
+            JobIds.describe(queue, open.subject()), other.size(), open.size()));
+      } else if (answers.get(at) == Answer.Plain.UNKNOWN
+          && requests.get(at) instanceof Request.Listen) {
         early.add(letters.get(at));
       }
     }

@@ -12,7 +12,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The permits and the recent starts of a queue in the earlier format. Its fields are a stored format. */
-@SuppressWarnings("UnusedVariable") // a state must lose no field while an earlier release can still read it
+@SuppressWarnings(
+    "UnusedVariable") // a state must lose no field while an earlier release can still read it
 final class Grants {
 
   private record Worker(

@@ -75,8 +75,8 @@ public final class Job<R extends @Nullable Object> {
   public Optional<JobInfo> info() {
     return read()
         .map(job -> new JobInfo(
-JobStatus.of(job.status()),
-Micros.toInstant(job.since()),
+            JobStatus.of(job.status()),
+            Micros.toInstant(job.since()),
             job.failedAttempts(),
             Optional.ofNullable(job.node()),
             progressOf(job),

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 @Relay
 @Superseded(level = Migration.LEVEL)
 @SupervisedEntity(name = "supervised-job", passivateAfter = "10s", expireAfter = "1d")
-@SuppressWarnings({"UnusedVariable", "FieldCanBeFinal"}) // a state must lose no field while an earlier release can still read it
+@SuppressWarnings({"UnusedVariable", "FieldCanBeFinal"
+}) // a state must lose no field while an earlier release can still read it
 public class JobEntity {
 
   /** A batch has learned of the end of its job within this time, and does not expire before. */
@@ -139,8 +140,10 @@ public class JobEntity {
             .read(JobIds.nameOf(queue, Subject.batch(job.id())), BatchEntity.Committed.class)
         : Optional.empty();
     if (status != null && !(job.isInBatch() && hasOutlived(batch, job.index()))) {
-      boolean withdrawn = !status.isFinal() && batch.filter(each -> each.cancelling() != null).isPresent();
-      List<Request> requests = new ArrayList<>(List.of(adoption(job, withdrawn ? JobStatus.CANCELLED : status)));
+      boolean withdrawn =
+          !status.isFinal() && batch.filter(each -> each.cancelling() != null).isPresent();
+      List<Request> requests =
+          new ArrayList<>(List.of(adoption(job, withdrawn ? JobStatus.CANCELLED : status)));
       requests.addAll(Callbacks.requestsFor(callbacks, job, gateways.postings()));
       var _ = gateways.of(queue).owner().ask(requests);
     }

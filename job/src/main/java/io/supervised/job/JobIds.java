@@ -67,6 +67,7 @@ final class JobIds {
   }
 
   static String describe(String queue, Subject subject) {
-    return (subject.isBatch() ? BATCH : JOB) + "'" + subject.label() + "' of the queue '" + queue + "'";
+    return (subject.isBatch() ? BATCH : JOB) + "'" + subject.label() + "' of the queue '" + queue
+        + "'";
   }
 }

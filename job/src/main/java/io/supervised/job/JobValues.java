@@ -14,7 +14,11 @@ record JobValues(ValueCodec codec, Failures failures, ValueTypes types, int maxS
   private static final int RESERVE = 8 << 10;
 
   static JobValues of(Supervisor supervisor, Class<?> handler) {
-    return new JobValues(supervisor.codec(handler), supervisor.failures(), ValueTypes.of(handler), supervisor.libraryNode().maxStateSize());
+    return new JobValues(
+        supervisor.codec(handler),
+        supervisor.failures(),
+        ValueTypes.of(handler),
+        supervisor.libraryNode().maxStateSize());
   }
 
   /** A value may take half of a state, so that it fits into a page or an inbox together with its context. */
@@ -25,8 +29,8 @@ record JobValues(ValueCodec codec, Failures failures, ValueTypes types, int maxS
     try {
       byte[] encoded = codec.encode(value);
       if (encoded.length > RESERVE && 2 * encoded.length + RESERVE > maxStateSize) {
- throw AttemptMessages.tooLarge(what, value.getClass());
- }
+        throw AttemptMessages.tooLarge(what, value.getClass());
+      }
       return encoded;
     } catch (SerializationException refused) {
       throw failures.isTooLarge(refused)

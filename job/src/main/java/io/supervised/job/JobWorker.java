@@ -64,8 +64,16 @@ public class JobWorker implements Wakeable {
   @PostConstruct
   void prepare() {
     context = new WorkerContext(
-        self, supervisor.currentActivation().orElseThrow(), supervisor, local, alert::release, new Semaphore(1, true));
-    local.definitions().forEach((queue, definition) -> runners.put(queue, new QueueRunner(context, definition, gateways.of(queue))));
+        self,
+        supervisor.currentActivation().orElseThrow(),
+        supervisor,
+        local,
+        alert::release,
+        new Semaphore(1, true));
+    local
+        .definitions()
+        .forEach((queue, definition) ->
+            runners.put(queue, new QueueRunner(context, definition, gateways.of(queue))));
   }
 
   /** Keeps the time for the queues and attempts. All work that blocks is forked. */

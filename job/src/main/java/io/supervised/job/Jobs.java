@@ -83,8 +83,8 @@ public class Jobs {
     return queues.computeIfAbsent(
         handler,
         first -> new QueueAccess(
-supervisor,
-gateways,
+            supervisor,
+            gateways,
             local.definitions().values().stream()
                 .filter(definition -> definition.handler() == handler)
                 .findFirst()

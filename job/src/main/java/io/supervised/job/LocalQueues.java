@@ -67,7 +67,8 @@ public class LocalQueues {
   /** {@code ready} gets the bean just before its method runs. */
   @SuppressWarnings({"unchecked", "NullAway"}) // the input was submitted for that handler
   @Nullable
-  Object run(Class<?> handler, Consumer<Object> ready, @Nullable Object input, JobContext job) throws Exception {
+  Object run(Class<?> handler, Consumer<Object> ready, @Nullable Object input, JobContext job)
+      throws Exception {
     return handlers.call(handler, bean -> {
       ready.accept(bean);
       return ((JobHandler<Object, Object>) bean).run(input, job);
@@ -101,7 +102,8 @@ public class LocalQueues {
   /** The problem of a node that has recently met an input which it cannot read. */
   Optional<String> unreadableIn(String queue) {
     return Optional.ofNullable(lastPostponed.get(queue))
-        .filter(last -> last.time().plus(POSTPONEMENT_SHOWN).isAfter(last.clock().get()))
+        .filter(
+            last -> last.time().plus(POSTPONEMENT_SHOWN).isAfter(last.clock().get()))
         .map(_ -> AttemptMessages.postponesJobs(queue));
   }
 }

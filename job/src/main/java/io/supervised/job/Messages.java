@@ -124,7 +124,8 @@ final class Messages {
 
   static IllegalArgumentException invalidTimeout(Duration timeout) {
     return new IllegalArgumentException(
-        "SUPV08918: A wait for a job or a batch cannot have the timeout " + timeout + ". Pass a positive one");
+        "SUPV08918: A wait for a job or a batch cannot have the timeout " + timeout
+            + ". Pass a positive one");
   }
 
   static IllegalArgumentException invalidCursor(String cursor) {
@@ -138,13 +139,14 @@ final class Messages {
   }
 
   static IllegalStateException pauseInUnit(String queue) {
-    return new IllegalStateException("SUPV08927: A unit of work cannot pause or resume the queue '" + queue
-        + "', because a rollback would not undo that. Do it before or after the unit");
+    return new IllegalStateException("SUPV08927: A unit of work cannot pause or resume the queue '"
+        + queue + "', because a rollback would not undo that. Do it before or after the unit");
   }
 
   static NotExecutedException interrupted(String queue) {
-    return new NotExecutedException("SUPV08928: The caller was interrupted while it asked the queue '" + queue
-        + "', which has had no effect. Repeat the request if it is still needed");
+    return new NotExecutedException(
+        "SUPV08928: The caller was interrupted while it asked the queue '" + queue
+            + "', which has had no effect. Repeat the request if it is still needed");
   }
 
   static String stalled(String queue, Instant oldest) {

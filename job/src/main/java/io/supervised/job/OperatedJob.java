@@ -20,7 +20,9 @@ import java.util.function.Supplier;
 record OperatedJob(Supplier<QueueGateway> queue, Subject job) implements Operable {
 
   static List<String> actionsFor(Answer.JobView job) {
-    return !job.status().isFinal() ? List.of("cancel") : job.retryable() ? List.of("retry") : List.of();
+    return !job.status().isFinal()
+        ? List.of("cancel")
+        : job.retryable() ? List.of("retry") : List.of();
   }
 
   private Answer ask(Request request) {
@@ -49,6 +51,9 @@ record OperatedJob(Supplier<QueueGateway> queue, Subject job) implements Operabl
 
   @Override
   public void performOperatorAction(String action) {
-    var _ = ask(new Request.Command(job, Request.Action.valueOf(action.toUpperCase(Locale.ROOT)), UUID.randomUUID().toString()));
+    var _ = ask(new Request.Command(
+        job,
+        Request.Action.valueOf(action.toUpperCase(Locale.ROOT)),
+        UUID.randomUUID().toString()));
   }
 }

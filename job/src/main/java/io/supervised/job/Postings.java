@@ -43,7 +43,9 @@ record Postings(Supervisor supervisor) {
 
   /** Only a submission and an opening are idempotent by themselves. */
   static String newId(Object message) {
-    return message instanceof Submission || message instanceof Opening ? "" : UUID.randomUUID().toString();
+    return message instanceof Submission || message instanceof Opening
+        ? ""
+        : UUID.randomUUID().toString();
   }
 
   /** In their order, and each small enough for a state. */
@@ -58,7 +60,10 @@ record Postings(Supervisor supervisor) {
         mails.add(new Mail(new ArrayList<>(), context));
         size = 200 + message.length;
       }
-      mails.getLast().letters().add(new Letter(JobIds.subjectOf(queue, each.subject()), newId(each.message()), message));
+      mails
+          .getLast()
+          .letters()
+          .add(new Letter(JobIds.subjectOf(queue, each.subject()), newId(each.message()), message));
     }
     return mails;
   }
@@ -73,21 +78,35 @@ record Postings(Supervisor supervisor) {
     return switch (message) {
       case Submission submission ->
         new Request.Submit(
-            subject, new Payload(submission.input(), context).encode(), submission.placement().toPlace(), capacity);
+            subject,
+            new Payload(submission.input(), context).encode(),
+            submission.placement().toPlace(),
+            capacity);
       case Opening opening -> new Request.Open(subject, opening.size(), capacity);
       case Withdrawal _ -> new Request.Command(subject, Request.Action.WITHDRAW, id);
       case Command command ->
-        new Request.Command(subject, command == Command.CANCEL ? Request.Action.CANCEL : Request.Action.RETRY, id);
+        new Request.Command(
+            subject, command == Command.CANCEL ? Request.Action.CANCEL : Request.Action.RETRY, id);
       default -> {
         Callback callback = (Callback) message;
-        yield listen(subject, callback, supervisor.libraryNode().contextOfMessageTo(callback.receiver()), id);
+        yield listen(
+            subject,
+            callback,
+            supervisor.libraryNode().contextOfMessageTo(callback.receiver()),
+            id);
       }
     };
   }
 
   Request listen(Subject subject, Callback callback, List<String> context, String id) {
-    byte[] identity = new Output().text(callback.receiver().name()).bytes(encode(callback.message())).toBytes();
+    byte[] identity = new Output()
+        .text(callback.receiver().name())
+        .bytes(encode(callback.message()))
+        .toBytes();
     return new Request.Listen(
-        subject, UUID.nameUUIDFromBytes(identity).toString(), new Payload(encode(callback), context).encode(), id);
+        subject,
+        UUID.nameUUIDFromBytes(identity).toString(),
+        new Payload(encode(callback), context).encode(),
+        id);
   }
 }

@@ -22,7 +22,8 @@ final class Protocol {
    * @param key the digest of the application's key, or {@code NO_KEY}
    * @param start null to start after the delay
    */
-  record Placement(JobPriority priority, String key, @Nullable Instant start, Duration delay) {
+  record Placement(
+      JobPriority priority, String key, @Nullable Instant start, Duration delay) {
 
     static final Placement USUAL =
         new Placement(JobPriority.NORMAL, Request.Place.NO_KEY, null, Duration.ZERO);
@@ -86,7 +87,8 @@ final class Protocol {
   record Change(int index, JobStatus status) {}
 
   /** How a job has ended. */
-  record Ending(JobStatus status, byte @Nullable [] result, @Nullable String failure) {}
+  record Ending(
+      JobStatus status, byte @Nullable [] result, @Nullable String failure) {}
 
   record Candidate(String turn, String job) {}
 
@@ -94,5 +96,6 @@ final class Protocol {
 
   record StartRate(int starts, long period) {}
 
-  record Limits(int concurrency, int perNode, int perKey, @Nullable StartRate rate) {}
+  record Limits(
+      int concurrency, int perNode, int perKey, @Nullable StartRate rate) {}
 }

@@ -12,8 +12,8 @@ import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
 import io.supervised.job.Protocol.Withdrawal;
-import io.supervised.job.core.Answer.Plain;
 import io.supervised.job.core.Answer;
+import io.supervised.job.core.Answer.Plain;
 import io.supervised.job.core.Request;
 import io.supervised.job.core.Status;
 import io.supervised.job.core.Subject;
@@ -62,7 +62,11 @@ final class QueueAccess {
   private final Outbox outbox;
 
   /** {@code deployed} has the queues whose handlers this node has. */
-  QueueAccess(Supervisor supervisor, Gateways gateways, QueueDefinition definition, Collection<String> deployed) {
+  QueueAccess(
+      Supervisor supervisor,
+      Gateways gateways,
+      QueueDefinition definition,
+      Collection<String> deployed) {
     this.supervisor = supervisor;
     this.definition = definition;
     this.values = JobValues.of(supervisor, definition.handler());
@@ -110,8 +114,11 @@ final class QueueAccess {
     Value result = job.result();
     return result == null
         ? null
-        : values.decodeResult(
-            gateway.owner().pages().bytesOf(result).orElseThrow(() -> Messages.resultLost(describe(job.job()))));
+        : values.decodeResult(gateway
+            .owner()
+            .pages()
+            .bytesOf(result)
+            .orElseThrow(() -> Messages.resultLost(describe(job.job()))));
   }
 
   String describe(Subject subject) {
@@ -145,7 +152,8 @@ final class QueueAccess {
     return outbox
         .read(
             keyOf(subject),
-            () -> Optional.of(gateway.ask(new Request.Look(subject, false))).filter(answer -> answer != Plain.UNKNOWN))
+            () -> Optional.of(gateway.ask(new Request.Look(subject, false)))
+                .filter(answer -> answer != Plain.UNKNOWN))
         .or(() -> submittedByUnit(subject));
   }
 
@@ -160,7 +168,14 @@ final class QueueAccess {
             : new Answer.JobView(
                 subject,
                 number == 1 && !subject.isInBatch() ? Status.SCHEDULED : Status.WAITING,
-                Micros.of(Instant.now()), 0, 0, null, false, null, 0, null));
+                Micros.of(Instant.now()),
+                0,
+                0,
+                null,
+                false,
+                null,
+                0,
+                null));
   }
 
   private Optional<String> inboxOfUnit() {
@@ -168,7 +183,8 @@ final class QueueAccess {
   }
 
   /** Maps the last view of a subject, once that has ended. The wait ends if the returned stage is cancelled. */
-  <V extends @Nullable Object> CompletionStage<V> await(Subject subject, Duration timeout, Function<Answer, V> mapping) {
+  <V extends @Nullable Object> CompletionStage<V> await(
+      Subject subject, Duration timeout, Function<Answer, V> mapping) {
     if (!timeout.isPositive()) {
       throw Messages.invalidTimeout(timeout);
     }
@@ -188,7 +204,8 @@ final class QueueAccess {
     return mapped(wait, mapping);
   }
 
-  private static <V extends @Nullable Object> CompletableFuture<V> mapped(CompletableFuture<Answer> wait, Function<Answer, V> mapping) {
+  private static <V extends @Nullable Object> CompletableFuture<V> mapped(
+      CompletableFuture<Answer> wait, Function<Answer, V> mapping) {
     CompletableFuture<V> result = wait.thenApply(mapping);
     var _ = result.whenComplete((_, _) -> wait.cancel(false));
     return result;
@@ -235,7 +252,9 @@ final class QueueAccess {
 
   /** Only a queue that runs jobs one at a time shows their order. Others would lose throughput in a lane. */
   private @Nullable String laneOf(Placement placement) {
-    return definition.isSerial() ? name() + " " + placement.priority() + " " + placement.key() : null;
+    return definition.isSerial()
+        ? name() + " " + placement.priority() + " " + placement.key()
+        : null;
   }
 
   void submitBatch(Subject batch, List<Submission> jobs) {
@@ -298,7 +317,9 @@ final class QueueAccess {
         ? IntStream.range(0, Batch.MAX_SIZE).mapToObj(index -> new Subject(subject.id(), index))
         : Stream.of(subject);
     byte[] withdrawal = gateways.postings().encode(new Withdrawal());
-    outbox.sendFirst(jobs.map(this::keyOf).takeWhile(outbox::hasSent).collect(Collectors.toMap(key -> key, _ -> withdrawal)));
+    outbox.sendFirst(jobs.map(this::keyOf)
+        .takeWhile(outbox::hasSent)
+        .collect(Collectors.toMap(key -> key, _ -> withdrawal)));
   }
 
   void pause(boolean paused) {
@@ -313,7 +334,12 @@ final class QueueAccess {
     Postings forms = gateways.postings();
     List<String> context = forms.context(name());
     List<Request> requests = postings.stream()
-        .map(each -> forms.request(each.subject(), each.message(), Postings.newId(each.message()), context, definition.capacity()))
+        .map(each -> forms.request(
+            each.subject(),
+            each.message(),
+            Postings.newId(each.message()),
+            context,
+            definition.capacity()))
         .toList();
     Runnable hadNoEffect = supervisor.libraryNode().recordEffect();
     try {
@@ -331,7 +357,8 @@ final class QueueAccess {
   private void post(Route route, List<Posting> postings, @Nullable String lane) {
     if (route == Route.TRANSACTION) {
       Map<String, byte[]> messages = new LinkedHashMap<>();
-      postings.forEach(each -> messages.put(keyOf(each.subject()), gateways.postings().encode(each.message())));
+      postings.forEach(
+          each -> messages.put(keyOf(each.subject()), gateways.postings().encode(each.message())));
       outbox.send(messages, lane);
     } else if (route == Route.ENTITY) {
       gateways.post(committingEntity().orElseThrow(), name(), postings);
@@ -346,7 +373,8 @@ final class QueueAccess {
   private Map<String, Integer> createdBy(Posting posting) {
     return switch (posting.message()) {
       case Opening opening -> Map.of(keyOf(posting.subject()), opening.size());
-      case Submission submission -> Map.of(keyOf(posting.subject()), submission.placement().isDelayed() ? 1 : 0);
+      case Submission submission ->
+        Map.of(keyOf(posting.subject()), submission.placement().isDelayed() ? 1 : 0);
       default -> Map.of();
     };
   }

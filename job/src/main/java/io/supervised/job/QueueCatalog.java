@@ -2,8 +2,8 @@ package io.supervised.job;
 
 import io.supervised.QueryPage;
 import io.supervised.StateUnavailableException;
-import io.supervised.job.core.Answer.Condition;
 import io.supervised.job.core.Answer;
+import io.supervised.job.core.Answer.Condition;
 import io.supervised.job.core.Request;
 import io.supervised.job.owner.LocalOwners;
 import io.supervised.job.owner.Micros;
@@ -40,7 +40,8 @@ public class QueueCatalog implements WorkCatalog {
       List.of(JobStatus.SCHEDULED, JobStatus.WAITING, JobStatus.RUNNING, JobStatus.FAILED);
 
   /** The name of a job, as {@link JobIds#nameOf} composes it. */
-  private static final Pattern JOB = Pattern.compile("[\\w.-]{1,60}(/.+|:.+#\\d{1,6})", Pattern.DOTALL);
+  private static final Pattern JOB =
+      Pattern.compile("[\\w.-]{1,60}(/.+|:.+#\\d{1,6})", Pattern.DOTALL);
 
   @Inject
   LocalQueues local;
@@ -82,12 +83,15 @@ public class QueueCatalog implements WorkCatalog {
       Condition condition = (Condition) gateways.of(queue).ask(new Request.Survey());
       return new Group(
           queue,
-          condition.paused() ? "paused" : isStalled(condition, Micros.toInstant(condition.time())) ? "stalled" : "active",
+          condition.paused()
+              ? "paused"
+              : isStalled(condition, Micros.toInstant(condition.time())) ? "stalled" : "active",
           countsIn(condition, List.of(JobStatus.values())),
           oldestIn(condition),
           List.of(condition.paused() ? "resume" : "pause"));
     } catch (StateUnavailableException lost) {
-      return new Group(queue, "stalled", Map.of(), Optional.empty(), List.of()); // the problem list says why
+      return new Group(
+          queue, "stalled", Map.of(), Optional.empty(), List.of()); // the problem list says why
     }
   }
 
@@ -117,8 +121,9 @@ public class QueueCatalog implements WorkCatalog {
       throw Messages.unknownChoice("status", status, labels);
     }
     JobStatus wanted = JobStatus.valueOf(status.toUpperCase(Locale.ROOT));
-    Answer.JobViews page = (Answer.JobViews)
-        known(group).ask(new Request.ListJobs(wanted.toCore(), cursor == null ? "" : positionIn(cursor, wanted), limit));
+    Answer.JobViews page = (Answer.JobViews) known(group)
+        .ask(new Request.ListJobs(
+            wanted.toCore(), cursor == null ? "" : positionIn(cursor, wanted), limit));
     return new QueryPage<>(
         page.jobs().stream()
             .map(job -> new Item(
@@ -130,15 +135,20 @@ public class QueueCatalog implements WorkCatalog {
             .toList(),
         Optional.of(page.next())
             .filter(next -> !next.isEmpty())
-            .map(next -> wanted.label() + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(next.getBytes(StandardCharsets.UTF_8))));
+            .map(next -> wanted.label() + "."
+                + Base64.getUrlEncoder()
+                    .withoutPadding()
+                    .encodeToString(next.getBytes(StandardCharsets.UTF_8))));
   }
 
   private static String positionIn(String cursor, JobStatus status) {
     String prefix = status.label() + ".";
-    if (!cursor.startsWith(prefix) || !cursor.substring(prefix.length()).matches("([\\w-]{4})*([\\w-]{2,3})?")) {
+    if (!cursor.startsWith(prefix)
+        || !cursor.substring(prefix.length()).matches("([\\w-]{4})*([\\w-]{2,3})?")) {
       throw Messages.invalidCursor(cursor);
     }
-    return new String(Base64.getUrlDecoder().decode(cursor.substring(prefix.length())), StandardCharsets.UTF_8);
+    return new String(
+        Base64.getUrlDecoder().decode(cursor.substring(prefix.length())), StandardCharsets.UTF_8);
   }
 
   @Override
@@ -187,11 +197,17 @@ public class QueueCatalog implements WorkCatalog {
       Instant oldest = oldestIn(condition).filter(now::isAfter).orElse(now);
       counts = countsIn(condition, MEASURED);
       wait = Duration.between(oldest, now);
-      stall = owned.problem().or(() -> Optional.of(condition).filter(each -> isStalled(each, now)).map(_ -> Messages.stalled(queue, oldest)));
+      stall = owned
+          .problem()
+          .or(() -> Optional.of(condition)
+              .filter(each -> isStalled(each, now))
+              .map(_ -> Messages.stalled(queue, oldest)));
     }
-    Optional<String> problem = Stream.of(local.overdue().problemOf(queue), stall, local.unreadableIn(queue))
+    Optional<String> problem = Stream.of(
+            local.overdue().problemOf(queue), stall, local.unreadableIn(queue))
         .flatMap(Optional::stream)
         .findFirst();
-    return new QueueReading(queue, local.attemptsOf(queue), counts, wait, problem, local.overdue().countIn(queue));
+    return new QueueReading(
+        queue, local.attemptsOf(queue), counts, wait, problem, local.overdue().countIn(queue));
   }
 }

@@ -107,7 +107,7 @@ record QueueDefinition(
         queue.perNode(),
         "1 to " + MOST_PER_NODE);
     Rate rate = queue.rate().isEmpty() ? Rate.NONE : members.rate(queue.rate());
- return new QueueDefinition(
+    return new QueueDefinition(
         handler,
         name,
         new Limits(
@@ -161,12 +161,11 @@ record QueueDefinition(
           text,
           "a positive whole number and a period of 1ms to 365d, such as 5/s, 100/min, 1000/hour, 1000/day or 20/10s");
       return period
-          .map(time ->
-              new Rate(Integer.parseInt(parts.group(1)), (time.toNanos() + 999) / 1_000))
+          .map(time -> new Rate(Integer.parseInt(parts.group(1)), (time.toNanos() + 999) / 1_000))
           .orElse(Rate.NONE);
- }
+    }
 
- private static String asDuration(String period) {
+    private static String asDuration(String period) {
       Matcher parts = ONE_UNIT.matcher(period);
       if (!parts.matches()) {
         return period;

@@ -75,7 +75,8 @@ public class QueueEntity {
     if (!migrating) {
       QueueGateway queue = gateways.of(self.id());
       var _ = queue.owner().ask(new Request.Inherit(paused, grants.recentStarts()));
-      migrating = supervisor.currentActivation().orElseThrow().fork(() -> migrate(queue.migration()));
+      migrating =
+          supervisor.currentActivation().orElseThrow().fork(() -> migrate(queue.migration()));
     }
   }
 

@@ -97,7 +97,8 @@ final class QueueGateway {
   private Format format() {
     Migrated now = new Migrated(node.lastRestore());
     boolean upgraded = isUpgraded();
-    Optional<QueueEntity> dispatcher = now.equals(migrated) ? Optional.empty() : former.dispatcher();
+    Optional<QueueEntity> dispatcher =
+        now.equals(migrated) ? Optional.empty() : former.dispatcher();
     try {
       if (dispatcher.isPresent() && upgraded) {
         dispatcher.get().begin();
@@ -117,16 +118,16 @@ final class QueueGateway {
   }
 
   List<Answer> ask(List<? extends Request> requests) {
-    List<Answer> answers = isMigrated()
-        ? askOwner(requests)
-        : outsideUnit(() -> askInAnyFormat(requests));
+    List<Answer> answers =
+        isMigrated() ? askOwner(requests) : outsideUnit(() -> askInAnyFormat(requests));
     recall(answers);
     return answers;
   }
 
   private List<Answer> askOwner(List<? extends Request> requests) {
     return owner.ask(requests.stream()
-        .map(request -> request instanceof Request.ListJobs list && (list.cursor().startsWith(FORMER_CURSOR) || list.cursor().equals(OWNER_CURSOR))
+        .map(request -> request instanceof Request.ListJobs list
+                && (list.cursor().startsWith(FORMER_CURSOR) || list.cursor().equals(OWNER_CURSOR))
             ? new Request.ListJobs(list.status(), "", list.limit())
             : request)
         .toList());
@@ -135,15 +136,20 @@ final class QueueGateway {
   private List<Answer> askInAnyFormat(List<? extends Request> requests) {
     Format format = format();
     if (format == Format.EARLIER) {
-      List<Answer> answers = requests.stream().map(request -> askFormer(request, "")).toList();
-      return isUpgraded() ? askInAnyFormat(requests) : answers; // a migration may have overtaken them
+      List<Answer> answers =
+          requests.stream().map(request -> askFormer(request, "")).toList();
+      return isUpgraded()
+          ? askInAnyFormat(requests)
+          : answers; // a migration may have overtaken them
     } else if (format == Format.PRESENT) {
       return askOwner(requests);
     }
     migration().adopt(subjectsOf(requests));
     return switch (requests.size() == 1 ? requests.getFirst() : null) {
-      case Request.Survey survey -> List.of(sum(former.condition(), (Answer.Condition) owner.ask(survey)));
-      case Request.ListJobs list when list.cursor().isEmpty() || list.cursor().startsWith(FORMER_CURSOR) ->
+      case Request.Survey survey ->
+        List.of(sum(former.condition(), (Answer.Condition) owner.ask(survey)));
+      case Request.ListJobs list
+      when list.cursor().isEmpty() || list.cursor().startsWith(FORMER_CURSOR) ->
         List.of(askFormer(list, OWNER_CURSOR));
       case null, default -> askOwner(requests);
     };
@@ -158,8 +164,8 @@ final class QueueGateway {
 
   private Answer askFormer(Request request, String afterLastPage) {
     if (request instanceof Request.ListJobs list) {
-      Answer.JobViews page = former.list(
-          new Request.ListJobs(list.status(), list.cursor().replace(FORMER_CURSOR, ""), list.limit()));
+      Answer.JobViews page = former.list(new Request.ListJobs(
+          list.status(), list.cursor().replace(FORMER_CURSOR, ""), list.limit()));
       return new Answer.JobViews(
           page.jobs(), page.next().isEmpty() ? afterLastPage : FORMER_CURSOR + page.next());
     }
@@ -168,10 +174,11 @@ final class QueueGateway {
 
   private static Answer sum(Answer.Condition old, Answer.Condition adopted) {
     return new Answer.Condition(
-adopted.time(),
+        adopted.time(),
         adopted.paused(),
         Stream.of(Status.values())
-            .collect(Collectors.toMap(status -> status, status -> old.count(status) + adopted.count(status))),
+            .collect(Collectors.toMap(
+                status -> status, status -> old.count(status) + adopted.count(status))),
         adopted.oldestWaiting() == 0 ? old.oldestWaiting() : adopted.oldestWaiting(),
         Math.max(old.lastGrant(), adopted.lastGrant()),
         adopted.nextStart(),
@@ -186,17 +193,23 @@ adopted.time(),
         cursor -> (Answer.JobViews) ask(new Request.ListJobs(status, cursor, EntityQuery.MAX_SIZE));
     return Stream.of("")
         .flatMap(first -> Stream.iterate(
-            pages.apply(first), Objects::nonNull, page -> page.next().isEmpty() ? null : pages.apply(page.next())))
+            pages.apply(first),
+            Objects::nonNull,
+            page -> page.next().isEmpty() ? null : pages.apply(page.next())))
         .flatMap(page -> {
-          boolean isFormer = page.next().startsWith(FORMER_CURSOR) || page.next().equals(OWNER_CURSOR);
-          return page.jobs().stream().map(Answer.JobView::job).filter(job -> isFormer ? earlier.add(job) : !earlier.contains(job));
+          boolean isFormer =
+              page.next().startsWith(FORMER_CURSOR) || page.next().equals(OWNER_CURSOR);
+          return page.jobs().stream()
+              .map(Answer.JobView::job)
+              .filter(job -> isFormer ? earlier.add(job) : !earlier.contains(job));
         });
   }
 
   /** So no job that a pause or a cancellation concerns begins after it has returned. */
   private void recall(List<Answer> answers) {
     List<String> workers = answers.stream()
-        .flatMap(answer -> answer instanceof Answer.Done done ? done.nodes().stream() : Stream.empty())
+        .flatMap(
+            answer -> answer instanceof Answer.Done done ? done.nodes().stream() : Stream.empty())
         .distinct()
         .toList();
     for (String worker : workers) {
@@ -221,7 +234,9 @@ adopted.time(),
       Thread.currentThread().interrupt();
       throw Messages.interrupted(name());
     } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
+      throw failed.getCause() instanceof RuntimeException cause
+          ? cause
+          : new IllegalStateException(failed);
     }
   }
 
@@ -229,8 +244,11 @@ adopted.time(),
   CompletableFuture<Answer> awaitEnd(Subject subject, Duration timeout) {
     CompletableFuture<Answer> end = new CompletableFuture<>();
     CompletableFuture<Answer> result = new CompletableFuture<>();
-    var _ = end.orTimeout(Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4), TimeUnit.NANOSECONDS)
-        .whenCompleteAsync((answer, failure) -> complete(result, answer, failure), node.callbacks());
+    var _ = end.orTimeout(
+            Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4),
+            TimeUnit.NANOSECONDS)
+        .whenCompleteAsync(
+            (answer, failure) -> complete(result, answer, failure), node.callbacks());
     var _ = result.whenComplete((_, _) -> end.cancel(false));
     if (migrated != null && isMigrated()) {
       follow(link.awaitEnd(subject), end);
@@ -246,7 +264,8 @@ adopted.time(),
       if (format == Format.EARLIER) {
         CompletableFuture<?> wait = former.awaitEnd(subject, timeout);
         var _ = end.whenComplete((_, _) -> wait.cancel(false));
-        var _ = wait.whenCompleteAsync((_, failure) -> afterFormerWait(subject, timeout, end, failure), node.callbacks());
+        var _ = wait.whenCompleteAsync(
+            (_, failure) -> afterFormerWait(subject, timeout, end, failure), node.callbacks());
         return;
       } else if (format == Format.MIGRATING) {
         migration().adopt(List.of(subject));
@@ -257,10 +276,16 @@ adopted.time(),
     }
   }
 
-  private void afterFormerWait(Subject subject, Duration timeout, CompletableFuture<Answer> end, @Nullable Throwable failure) {
+  private void afterFormerWait(
+      Subject subject,
+      Duration timeout,
+      CompletableFuture<Answer> end,
+      @Nullable Throwable failure) {
     try {
-      boolean absent = failure != null && Failures.withCauses(failure).anyMatch(NoSuchChildException.class::isInstance);
-      Answer last = failure == null ? former.lastView(subject) : absent ? Answer.Plain.UNKNOWN : null;
+      boolean absent = failure != null
+          && Failures.withCauses(failure).anyMatch(NoSuchChildException.class::isInstance);
+      Answer last =
+          failure == null ? former.lastView(subject) : absent ? Answer.Plain.UNKNOWN : null;
       if (last == null || isUpgraded()) {
         awaitAgain(subject, timeout, end);
       } else {
@@ -284,7 +309,8 @@ adopted.time(),
     var _ = target.whenComplete((_, _) -> source.cancel(false));
   }
 
-  private static void complete(CompletableFuture<Answer> target, @Nullable Answer answer, @Nullable Throwable failure) {
+  private static void complete(
+      CompletableFuture<Answer> target, @Nullable Answer answer, @Nullable Throwable failure) {
     var _ = failure == null ? target.complete(answer) : target.completeExceptionally(failure);
   }
 }

@@ -57,7 +57,8 @@ public class QueueInbox {
   void receive(Mail mail) {
     for (Letter early : deliver(mail)) {
       // Its job may still come, and the other requests must not wait for that.
-      self.remind(early.id(), Duration.ZERO, new EarlyCallback(new Mail(List.of(early), mail.context())));
+      self.remind(
+          early.id(), Duration.ZERO, new EarlyCallback(new Mail(List.of(early), mail.context())));
     }
   }
 
@@ -88,7 +89,9 @@ public class QueueInbox {
     if (held.isEmpty() && pages == 0) {
       self.remind("due", Duration.ZERO, new Due());
     }
-    if (!held.isEmpty() && held.stream().mapToInt(Mail::size).sum() + mail.size() > gateways.postings().portion()) {
+    if (!held.isEmpty()
+        && held.stream().mapToInt(Mail::size).sum() + mail.size()
+            > gateways.postings().portion()) {
       storage().write(pageName(pages++), gateways.postings().encode(held));
       held = new ArrayList<>();
     }

@@ -3,8 +3,8 @@ package io.supervised.job;
 import io.supervised.job.core.Exchange.Event;
 import io.supervised.job.core.Exchange.Notice;
 import io.supervised.job.core.Exchange.Report;
-import io.supervised.job.core.Reply.Grant;
 import io.supervised.job.core.Reply;
+import io.supervised.job.core.Reply.Grant;
 import io.supervised.job.owner.QueueLink;
 import io.supervised.job.owner.Reporter;
 import java.util.ArrayDeque;
@@ -106,7 +106,9 @@ final class QueueRunner implements Reporter {
     slots = Math.min(slots, attempts.size());
     List<Notice> first = new ArrayList<>();
     int weight = 0;
-    for (Iterator<Unconfirmed> rest = notices.iterator(); rest.hasNext() && weight < size; weight += first.getLast().weight()) {
+    for (Iterator<Unconfirmed> rest = notices.iterator();
+        rest.hasNext() && weight < size;
+        weight += first.getLast().weight()) {
       first.add(rest.next().notice());
     }
     long ahead = usualNanos < FAST_NANOS
@@ -198,7 +200,8 @@ final class QueueRunner implements Reporter {
 
   /** The handler has become slow. */
   private void returnStaleReserve() {
-    if (!reserve.isEmpty() && (System.nanoTime() - reserve.getFirst().since() > RESERVE_NANOS || !takesJobs())) {
+    if (!reserve.isEmpty()
+        && (System.nanoTime() - reserve.getFirst().since() > RESERVE_NANOS || !takesJobs())) {
       usualNanos = FAST_NANOS;
       returnReserve();
     }
@@ -210,13 +213,16 @@ final class QueueRunner implements Reporter {
       Notice verdict = attempt.run();
       Attempt ended = attempt;
       CountDownLatch confirmed;
-      // A report must not count an attempt whose verdict it has, because no further report would free its slot.
+      // A report must not count an attempt whose verdict it has, because no further report would
+      // free its slot.
       synchronized (this) {
         attempts.remove(ended.fence());
         confirmed = note(verdict);
         usualNanos += (Math.min(System.nanoTime() - begun, 4 * FAST_NANOS) - usualNanos) / 16;
         returnStaleReserve();
-        attempt = attempts.size() < slots && !reserve.isEmpty() ? begin(reserve.remove().grant()) : null;
+        attempt = attempts.size() < slots && !reserve.isEmpty()
+            ? begin(reserve.remove().grant())
+            : null;
         if (attempts.isEmpty()) {
           returnReserve();
         }
@@ -236,7 +242,8 @@ final class QueueRunner implements Reporter {
     link.startOrExchange(() -> confirmed.getCount() > 0);
     try {
       var _ = worker.supervisor().hasQuorum()
-          && confirmed.await(worker.supervisor().libraryNode().callDeadline().toMillis(), TimeUnit.MILLISECONDS);
+          && confirmed.await(
+              worker.supervisor().libraryNode().callDeadline().toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException stop) {
       // The queue takes the permit back without a verdict.
     }

@@ -26,7 +26,8 @@ final class RenameGuard {
   private volatile boolean passed;
 
   /** {@code deployed} has the queues whose handlers this node has. */
-  RenameGuard(Gateways gateways, QueueDefinition queue, JobValues values, Collection<String> deployed) {
+  RenameGuard(
+      Gateways gateways, QueueDefinition queue, JobValues values, Collection<String> deployed) {
     this.gateways = gateways;
     this.queue = queue;
     this.values = values;

@@ -63,8 +63,8 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    */
   public Job<R> submit(String id, I input) {
     Subject job = Subject.job(JobIds.checked(id));
- queue.submit(job, new Submission(queue.encode(input), placement));
- return new Job<>(queue, job);
+    queue.submit(job, new Submission(queue.encode(input), placement));
+    return new Job<>(queue, job);
   }
 
   /**
@@ -155,7 +155,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   }
 
   /**
-   * {@return the number of jobs with a status} 
+   * {@return the number of jobs with a status}
    *
    * @param status not null
    */

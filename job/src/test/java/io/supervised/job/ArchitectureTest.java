@@ -24,12 +24,13 @@ class ArchitectureTest {
           "io.supervised.event",
           "io.supervised.spi",
           "io.supervised.job..",
-"java..",
+          "java..",
           "jakarta..",
           "org.jspecify..");
 
   @ArchTest
-  static final ArchRule has_no_cycles = slices().matching("io.supervised.(**)").should().beFreeOfCycles();
+  static final ArchRule has_no_cycles =
+      slices().matching("io.supervised.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule the_rows_know_no_jobs = noClasses()
@@ -46,7 +47,15 @@ class ArchitectureTest {
       .should()
       .onlyDependOnClassesThat()
       .resideInAnyPackage(
-          "..job.core", "..job.rows", "io.supervised.spi", "java.lang..", "java.util", "java.util.function", "java.util.stream", "java.time..", "org.jspecify..");
+          "..job.core",
+          "..job.rows",
+          "io.supervised.spi",
+          "java.lang..",
+          "java.util",
+          "java.util.function",
+          "java.util.stream",
+          "java.time..",
+          "org.jspecify..");
 
   @ArchTest
   static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;

@@ -145,7 +145,11 @@ class BatchesTest {
 
   @Test
   void a_cancellation_reaches_running_waiting_and_missing_jobs() {
-    var _ = cluster.node(0).get(Gateways.class).of("resize").ask(new Request.Open(Subject.batch("torn"), 3, JobQueue.UNLIMITED));
+    var _ = cluster
+        .node(0)
+        .get(Gateways.class)
+        .of("resize")
+        .ask(new Request.Open(Subject.batch("torn"), 3, JobQueue.UNLIMITED));
     Batch<Task, String> torn = queue.batch("torn");
     Batch<Task, String> batch =
         queue.batch("many").submit(Collections.nCopies(450, scripts.blocking()));

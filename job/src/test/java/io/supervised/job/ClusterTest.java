@@ -141,6 +141,7 @@ class ClusterTest {
   /** The worker of a node that leaves stops before the dispatcher learns of the departure. */
   @Test
   void a_worker_that_has_stopped_causes_no_warning() {
+    queue(PerNode.class).resume();
     cluster.elapse(Duration.ofSeconds(1));
     TestNode dispatcher = cluster.nodeOf("supervised-queue/perNode");
     Child<JobWorker> stopped =

@@ -55,7 +55,6 @@ import org.junit.jupiter.api.Test;
       JobsTest.Small.class,
       JobsTest.Hourly.class,
       JobsTest.Audit.class,
-      
       JobsTest.Order.class,
       JobsTest.Checkout.class
     },
@@ -379,8 +378,9 @@ class JobsTest {
         .hasMessageStartingWith("SUPV08906");
     assertThatThrownBy(() -> node.get(Jobs.class).of(Undeclared.class))
         .hasMessageStartingWith("SUPV08903");
-    assertThat(Stream.of(JobStatus.values()).flatMap(small::jobs).map(Job::id)).containsExactly("2", "1");
- assertThat(queue.job("large").info()).isEmpty();
+    assertThat(Stream.of(JobStatus.values()).flatMap(small::jobs).map(Job::id))
+        .containsExactly("2", "1");
+    assertThat(queue.job("large").info()).isEmpty();
     assertThat(
             resultOf(queue.submit("😀".repeat(128), new Task(task.script(), "x".repeat(500_000)))))
         .isEmpty();
@@ -431,5 +431,5 @@ class JobsTest {
 
   private void submitEncoded(String id, byte[] input) {
     Scripts.submitEncoded(node.get(Gateways.class).of("serial"), id, input);
-}
+  }
 }

@@ -23,10 +23,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,11 +160,10 @@ class OperatorTest {
       String listed = command("queues", "mail", "--status=" + status, "--json");
       assertThat(values("id", listed)).containsExactly(status);
       String child = values("child", listed).get(0);
-      assertThat(listed + command("inspect", child))
-          .contains(each.name())
-          .doesNotContain(PRIVATE);
-      }
-    assertThat(command("state", "supervised-queue/mail")).containsPattern("\"commit\": *\"[^\"]*secret[^\"]*\"");
+      assertThat(listed + command("inspect", child)).contains(each.name()).doesNotContain(PRIVATE);
+    }
+    assertThat(command("state", "supervised-queue/mail"))
+        .containsPattern("\"commit\": *\"[^\"]*secret[^\"]*\"");
     assertThat(command("inspect", "supervised-job/mail/failed")).contains("no such mailbox");
   }
 
@@ -331,8 +330,7 @@ class OperatorTest {
   void an_operator_cannot_discard_the_reminder_that_starts_a_job() {
     Job<String> job = mail.after(DAY).submit("later", PRIVATE);
 
-    assertThat(command("discard", "supervised-queue/mail", "reminder:due"))
-        .contains("SUPV04226");
+    assertThat(command("discard", "supervised-queue/mail", "reminder:due")).contains("SUPV04226");
 
     cluster.elapse(DAY);
     awaitStatus(job, JobStatus.SUCCEEDED);

@@ -128,7 +128,8 @@ class OutboxFaultsTest {
     confirmations(node).pause();
     Job<String> job = confirmations(node).submit("twice", "twice");
     // An operator's requests do not wait for the outbox.
-    Operable operated = node.get(QueueCatalog.class).item("supervised-job/confirmation/twice").orElseThrow();
+    Operable operated =
+        node.get(QueueCatalog.class).item("supervised-job/confirmation/twice").orElseThrow();
     shop.refused = sql -> sql.startsWith(DELETE);
 
     commit(() -> {
@@ -136,7 +137,10 @@ class OutboxFaultsTest {
       delivery(node, "twice").start("parcel");
       delivery(node, "twice").signal(Delivery.SCAN, "1", "picked");
     });
-    await().atMost(SOON).until(() -> !stalls(node).isEmpty() && operated.operatorView().actions().contains("retry"));
+    await()
+        .atMost(SOON)
+        .until(
+            () -> !stalls(node).isEmpty() && operated.operatorView().actions().contains("retry"));
     operated.performOperatorAction("retry");
     shop.refused = sql -> false;
     shop.awaitEmptyOutbox();

@@ -56,10 +56,13 @@ class RenamedQueueTest {
     TestNode node = cluster.node(0);
     Jobs jobs = node.get(Jobs.class);
     Job<String> left = new WorkQueue<String, String>(
-            new QueueAccess(node.supervisor(), node.get(Gateways.class), QueueDefinition.of(Mailer.class), Set.of()),
+            new QueueAccess(
+                node.supervisor(),
+                node.get(Gateways.class),
+                QueueDefinition.of(Mailer.class),
+                Set.of()),
             Protocol.Placement.USUAL)
         .submit("1", "left");
-    
 
     assertThatThrownBy(() -> jobs.of(Postman.class).submit("1", "refused"))
         .hasMessageContainingAll("SUPV08917", "name = \"mailer\"");

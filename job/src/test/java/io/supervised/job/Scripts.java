@@ -103,7 +103,11 @@ final class Scripts {
 
   /** Submits an input as another release has encoded it. */
   static void submitEncoded(QueueGateway queue, String id, byte[] input) {
-    var _ = queue.ask(new Request.Submit(Subject.job(id), new Payload(input, List.of()).encode(), Protocol.Placement.USUAL.toPlace(), JobQueue.UNLIMITED));
+    var _ = queue.ask(new Request.Submit(
+        Subject.job(id),
+        new Payload(input, List.of()).encode(),
+        Protocol.Placement.USUAL.toPlace(),
+        JobQueue.UNLIMITED));
   }
 
   static <T> T awaited(CompletionStage<T> stage) {

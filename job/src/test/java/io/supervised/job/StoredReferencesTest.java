@@ -101,7 +101,7 @@ class StoredReferencesTest {
       backup.write();
       return;
     }
-    
+
     backup.restore();
 
     held.resume();

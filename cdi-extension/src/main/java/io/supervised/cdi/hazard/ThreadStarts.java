@@ -2,9 +2,9 @@ package io.supervised.cdi.hazard;
 
 import io.supervised.Child;
 import io.supervised.Entities;
-import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.hazard.ValueFlow.Value;
+import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.ObservesAsync;
@@ -132,10 +132,10 @@ final class ThreadStarts {
         && (site.owner() == StreamSupport.class
             || isStarting(site)
             || callsAsynchronousMethod(graph, site))
- && !ProductClasses.contains(site.in().getDeclaringClass().getName());
- }
+        && !ProductClasses.contains(site.in().getDeclaringClass().getName());
+  }
 
- private boolean startsCallingTask(Site site) {
+  private boolean startsCallingTask(Site site) {
     Class<?> owner = site.owner();
     if (!startsTask(graph, site)) {
       return false;

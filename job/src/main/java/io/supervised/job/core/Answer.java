@@ -61,8 +61,8 @@ public sealed interface Answer {
    * @param nextStart when the rate allows one
    */
   record Condition(
- long time,
- boolean paused,
+      long time,
+      boolean paused,
       Map<Status, Long> counts,
       long oldestWaiting,
       long lastGrant,
@@ -80,7 +80,9 @@ public sealed interface Answer {
   static int sizeOf(Answer answer) {
     return switch (answer) {
       case JobView job ->
-        100 + (job.failure() == null ? 0 : job.failure().length()) + (job.result() == null ? 0 : job.result().bytes().length);
+        100
+            + (job.failure() == null ? 0 : job.failure().length())
+            + (job.result() == null ? 0 : job.result().bytes().length);
       case JobViews views -> views.jobs().stream().mapToInt(Answer::sizeOf).sum();
       default -> 10;
     };

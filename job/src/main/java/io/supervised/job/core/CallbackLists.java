@@ -24,7 +24,8 @@ final class CallbackLists {
   }
 
   private List<Rows.Row> entriesOf(long list, int limit) {
-    return state.rows.ascending(Keys.of(Keys.CALLBACK, list), Keys.of(Keys.CALLBACK, list + 1), limit);
+    return state.rows.ascending(
+        Keys.of(Keys.CALLBACK, list), Keys.of(Keys.CALLBACK, list + 1), limit);
   }
 
   /** Returns the number of the list, which is a new one in place of 0. */

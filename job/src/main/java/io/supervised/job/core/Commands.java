@@ -39,9 +39,13 @@ final class Commands {
 
   private boolean hasRoom(int further, int capacity) {
     long[] counts = state.header.counts;
-    long backlog =
-        counts[Status.SCHEDULED.code] + counts[Status.WAITING.code] + state.header.promised + further;
-    return capacity == Limits.NONE || backlog <= capacity || backlog - workers.running().count() <= capacity;
+    long backlog = counts[Status.SCHEDULED.code]
+        + counts[Status.WAITING.code]
+        + state.header.promised
+        + further;
+    return capacity == Limits.NONE
+        || backlog <= capacity
+        || backlog - workers.running().count() <= capacity;
   }
 
   Answer admit(Subject subject, int size, int capacity) {
@@ -159,16 +163,20 @@ final class Commands {
 
   Answer perform(Request.Command command) {
     Subject subject = command.subject();
-    return once(command.id(), () -> subject.isBatch() ? cancelBatch(subject) : switch (command.action()) {
-      case CANCEL -> onJob(subject, this::cancel);
-      case RETRY -> onJob(subject, this::retry);
-      case WITHDRAW -> withdraw(subject);
-    });
+    return once(
+        command.id(),
+        () -> subject.isBatch()
+            ? cancelBatch(subject)
+            : switch (command.action()) {
+              case CANCEL -> onJob(subject, this::cancel);
+              case RETRY -> onJob(subject, this::retry);
+              case WITHDRAW -> withdraw(subject);
+            });
   }
 
   private Answer onJob(Subject subject, Function<JobRow, Answer> action) {
     JobRow job = jobs.findOrWithdraw(subject);
- return job == null ? Plain.UNKNOWN : action.apply(job);
+    return job == null ? Plain.UNKNOWN : action.apply(job);
   }
 
   private Answer cancel(JobRow job) {
@@ -214,8 +222,9 @@ final class Commands {
       return Done.ALONE;
     }
     new BatchSweep(batch.id, batch.number, state.stamp(), 0).save(state);
-    List<Permit> permits =
-        workers.permits().stream().filter(permit -> permit.batch == batch.number).toList();
+    List<Permit> permits = workers.permits().stream()
+        .filter(permit -> permit.batch == batch.number)
+        .toList();
     permits.forEach(workers::revoke);
     return recalling(permits.stream());
   }
@@ -228,7 +237,7 @@ final class Commands {
     }
     Subject member = new Subject(sweep.id(), sweep.next());
     JobRow job = requireNonNull(jobs.findOrWithdraw(member));
- if (sweep.cancels(job)) {
+    if (sweep.cancels(job)) {
       var _ = cancel(job);
     }
     return true;
@@ -279,7 +288,7 @@ final class Commands {
 
   Answer adoptedUpTo(long time) {
     state.header.adoptedUpTo = Math.max(state.header.adoptedUpTo, time);
-    
+
     return Done.ALONE;
   }
 }

@@ -91,7 +91,8 @@ final class Dispatcher {
     }
     worker.sequence = report.sequence();
     worker.limits = report.limits();
-    for (Permit unheard : List.copyOf(worker.permits.tailMap(report.received(), false).values())) {
+    for (Permit unheard :
+        List.copyOf(worker.permits.tailMap(report.received(), false).values())) {
       var _ = release(unheard);
     }
     int taken = 0;
@@ -170,7 +171,8 @@ final class Dispatcher {
     Worker worker = taken.worker();
     worker.slots = Math.min(taken.report().running(), worker.permits.size());
     int allowed = selection.slotsFor(worker);
-    int wanted = allowed + (selection.allowsGrantsAhead(worker) && allowed > 0 ? taken.report().ahead() : 0);
+    int wanted = allowed
+        + (selection.allowsGrantsAhead(worker) && allowed > 0 ? taken.report().ahead() : 0);
     List<Grant> grants = new ArrayList<>();
     boolean more = taken.notices() < taken.report().notices().size() || !mayGrant;
     for (int size = 0; !more && worker.permits.size() < wanted; ) {
@@ -216,7 +218,8 @@ final class Dispatcher {
   /** Whether a report of this worker would bring it a permit or other news. */
   boolean hasNewsFor(Worker worker) {
     return worker.uninformed
-        || (worker.permits.size() < selection.slotsFor(worker) && selection.next(worker, false) != null);
+        || (worker.permits.size() < selection.slotsFor(worker)
+            && selection.next(worker, false) != null);
   }
 
   Selection selection() {

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param node its incarnation
  * @param report null if its worker has no news
  */
-public record Exchange(String node, List<Request> requests, @Nullable Report report) {
+public record Exchange(
+    String node, List<Request> requests, @Nullable Report report) {
 
   /**
    * The news of a worker.
    *
    * @param name that of its node
    * @param sequence increases with each report of the node
-   
+   *
    * @param limits null if it takes no jobs
    * @param received the greatest fence that it has got. A later permit was in a lost reply, or is from before its restart.
    * @param running how many attempts it runs at once, at most, until it gets the reply
@@ -25,7 +26,7 @@ public record Exchange(String node, List<Request> requests, @Nullable Report rep
   public record Report(
       String name,
       long sequence,
-      
+
       @Nullable Limits limits,
       long received,
       int running,
@@ -45,12 +46,14 @@ public record Exchange(String node, List<Request> requests, @Nullable Report rep
       long delay) {
 
     public static Notice of(Reply.Grant grant, Event event) {
-      return new Notice( grant.fence(), event, null, null, 0);
+      return new Notice(grant.fence(), event, null, null, 0);
     }
 
     /** An estimate of its bytes. */
- public int weight() {
-      return 100 + (result == null ? 0 : result.bytes().length) + (failure == null ? 0 : failure.length());
+    public int weight() {
+      return 100
+          + (result == null ? 0 : result.bytes().length)
+          + (failure == null ? 0 : failure.length());
     }
   }
 

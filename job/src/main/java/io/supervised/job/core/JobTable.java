@@ -60,7 +60,9 @@ final class JobTable {
   JobRow findOrWithdraw(Subject subject) {
     JobRow job = find(subject);
     BatchRow batch = job == null && subject.isInBatch() ? batches.find(subject.id()) : null;
-    return batch != null && subject.index() < batch.size && BatchSweep.of(state, batch.number) != null
+    return batch != null
+            && subject.index() < batch.size
+            && BatchSweep.of(state, batch.number) != null
         ? withdraw(requireNonNull(prepare(subject)))
         : job;
   }
@@ -143,7 +145,7 @@ final class JobTable {
 
   private void index(JobRow job, @Nullable Status before) {
     String key = Keys.ofStatus(job);
- rows.insert(key, Keys.NO_VALUE);
+    rows.insert(key, Keys.NO_VALUE);
     state.header.counts[job.status.code]++;
     if (job.status == Status.SCHEDULED) {
       state.dueBy(job.since);

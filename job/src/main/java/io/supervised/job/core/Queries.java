@@ -47,7 +47,8 @@ final class Queries {
 
   private JobView viewOf(JobRow job, boolean withResult) {
     Permit permit = workers.permitOf(job.number);
-    Permit running = permit != null && permit.worker.running().anyMatch(permit::equals) ? permit : null;
+    Permit running =
+        permit != null && permit.worker.running().anyMatch(permit::equals) ? permit : null;
     boolean cancelled = !job.status.isFinal() && BatchSweep.cancels(state, job);
     long since = running == null ? job.since : running.fence;
     return new JobView(
@@ -95,11 +96,14 @@ final class Queries {
         keysOf(state.rows.descending(all, last.equals(all) ? Keys.endOf(all) : last, limit));
     };
     List<JobView> views = new ArrayList<>();
-    for (int size = 0; views.size() < Math.min(keys.size(), request.limit()) && size < answerSize; size += Answer.sizeOf(views.getLast())) {
+    for (int size = 0;
+        views.size() < Math.min(keys.size(), request.limit()) && size < answerSize;
+        size += Answer.sizeOf(views.getLast())) {
       views.add(viewOf(jobs.get(Keys.lastNumberIn(keys.get(views.size()))), false));
     }
     return new JobViews(
-        views, views.size() < keys.size() ? keys.get(views.size() - 1).substring(all.length()) : "");
+        views,
+        views.size() < keys.size() ? keys.get(views.size() - 1).substring(all.length()) : "");
   }
 
   private static List<String> keysOf(List<Rows.Row> rows) {
@@ -135,7 +139,7 @@ final class Queries {
     counts.put(Status.WAITING, waiting);
     List<String> oldest = waiting == 0 ? List.of() : waiting(Keys.ofStatus(Status.WAITING), 1);
     return new Answer.Condition(
-state.now,
+        state.now,
         state.header.paused,
         counts,
         oldest.isEmpty() ? 0 : Math.min(state.now, Keys.timeOfStatus(oldest.getFirst())),

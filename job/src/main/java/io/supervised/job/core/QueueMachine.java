@@ -124,7 +124,9 @@ public final class QueueMachine {
   public Set<String> nodesToWake(Set<String> asked) {
     Set<String> nodes = new HashSet<>(state.watches.nodesToTell(members));
     for (Worker worker : workers.all()) {
-      if (members.contains(worker.node) && !asked.contains(worker.node) && dispatcher.hasNewsFor(worker)) {
+      if (members.contains(worker.node)
+          && !asked.contains(worker.node)
+          && dispatcher.hasNewsFor(worker)) {
         nodes.add(worker.node);
       }
     }

@@ -56,10 +56,13 @@ public final class Repair {
     state.forEach(Keys.BATCH, this::resetBatch);
     checkPermits();
     Stream.of(Keys.ID, Keys.MEMBER).forEach(prefix -> state.forEach(prefix, this::checkId));
-    state.forEach(Keys.JOB, row -> checkJob(JobRow.decode(Keys.lastNumberIn(row.key()), row.value())));
+    state.forEach(
+        Keys.JOB, row -> checkJob(JobRow.decode(Keys.lastNumberIn(row.key()), row.value())));
     state.forEach(Keys.STATUS, row -> checkIndex(row.key(), Keys::ofStatus));
-    state.forEach(Keys.LANE, row -> checkIndex(row.key(), job -> isInLane(job) ? Keys.inLane(job) : ""));
-    state.forEach(Keys.INPUT, row -> checkIndex(row.key(), job -> needsInput(job) ? row.key() : ""));
+    state.forEach(
+        Keys.LANE, row -> checkIndex(row.key(), job -> isInLane(job) ? Keys.inLane(job) : ""));
+    state.forEach(
+        Keys.INPUT, row -> checkIndex(row.key(), job -> needsInput(job) ? row.key() : ""));
     BatchTable table = new BatchTable(state, new CallbackLists(state, new ValuePages(state)));
     for (BatchRow batch : batches.values()) {
       header.promised += batch.missing();
@@ -125,7 +128,8 @@ public final class Repair {
     }
     JobRow job = batch == null
         ? new JobRow(number, Subject.job(row.key().substring(1)), 0)
-        : new JobRow(number, new Subject(batch.id, (int) Keys.lastNumberIn(row.key())), batch.number);
+        : new JobRow(
+            number, new Subject(batch.id, (int) Keys.lastNumberIn(row.key())), batch.number);
     rows.put(Keys.of(Keys.JOB, number), job.encode()); // no index has it, so it counts as lost
   }
 
@@ -144,7 +148,9 @@ public final class Repair {
   /** An unfinished record that its index contradicts may be an older version of one that has ended. */
   private boolean isLost(JobRow job) {
     return !job.status.isFinal()
-        && (lacksInput(job) || (doubtful.test(Keys.of(Keys.JOB, job.number)) && rows.get(Keys.ofStatus(job)) == null));
+        && (lacksInput(job)
+            || (doubtful.test(Keys.of(Keys.JOB, job.number))
+                && rows.get(Keys.ofStatus(job)) == null));
   }
 
   private boolean isInLane(JobRow job) {
@@ -167,7 +173,8 @@ public final class Repair {
     if (lost || lacks(Keys.ofStatus(job), job)) {
       rows.put(Keys.ofStatus(job), Keys.NO_VALUE);
     }
-    if (isInLane(job) && (doubtful.test(Keys.of(Keys.PERMIT, job.number)) || lacks(Keys.inLane(job), job))) {
+    if (isInLane(job)
+        && (doubtful.test(Keys.of(Keys.PERMIT, job.number)) || lacks(Keys.inLane(job), job))) {
       rows.put(Keys.inLane(job), Keys.NO_VALUE);
     }
     count(job);
@@ -215,8 +222,12 @@ public final class Repair {
       String prefix = overlaps(keys, Keys.JOB) ? Keys.JOB : Keys.INPUT;
       boolean alone = !(overlaps(keys, Keys.INPUT) && overlaps(keys, Keys.JOB));
       parts.add("the jobs"
-          + (alone && keys.from().startsWith(prefix) ? " submitted from " + timeIn(keys.from()) : "")
-          + (alone && keys.to().startsWith(prefix) ? " submitted before " + timeIn(keys.to()) : ""));
+          + (alone && keys.from().startsWith(prefix)
+              ? " submitted from " + timeIn(keys.from())
+              : "")
+          + (alone && keys.to().startsWith(prefix)
+              ? " submitted before " + timeIn(keys.to())
+              : ""));
     }
     if (overlaps(keys, Keys.BATCH) || overlaps(keys, Keys.CALLBACK)) {
       parts.add("batches and callbacks");

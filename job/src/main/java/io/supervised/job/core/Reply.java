@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param ended the watched subjects that have ended or are gone
  * @param work null if the queue has not taken a report
  */
-public record Reply(long epoch, List<Answer> answers, List<Subject> ended, @Nullable Work work) {
+public record Reply(
+    long epoch,
+    List<Answer> answers,
+    List<Subject> ended,
+    @Nullable Work work) {
 
   /**
    * The answer to a report.
@@ -20,7 +24,8 @@ public record Reply(long epoch, List<Answer> answers, List<Subject> ended, @Null
    * @param revoked the fences of its permits whose jobs were cancelled
    * @param more whether it should report again although it has no news
    */
-  public record Work(int notices, int slots, List<Grant> grants, List<Long> revoked, boolean more) {}
+  public record Work(
+      int notices, int slots, List<Grant> grants, List<Long> revoked, boolean more) {}
 
   /**
    * A permit with all that its attempt needs.

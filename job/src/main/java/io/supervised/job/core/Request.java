@@ -32,7 +32,16 @@ public sealed interface Request {
       case Submit old -> new Submit(old.subject, stored, old.place, old.capacity);
       case Listen old -> new Listen(old.subject, old.digest, stored, old.id);
       case Adopt old ->
-        new Adopt(old.subject, old.status, old.since, old.place, stored, old.idempotencyKey, old.failedAttempts, old.failure, old.fence);
+        new Adopt(
+            old.subject,
+            old.status,
+            old.since,
+            old.place,
+            stored,
+            old.idempotencyKey,
+            old.failedAttempts,
+            old.failure,
+            old.fence);
       default -> this;
     };
   }
@@ -101,7 +110,7 @@ public sealed interface Request {
    * @param value its result if it has succeeded, and otherwise its input
    */
   record Adopt(
- Subject subject,
+      Subject subject,
       Status status,
       long since,
       Place place,

@@ -52,7 +52,10 @@ final class Selection {
       return 0;
     }
     long concurrency = workers.lowest(Limits::concurrency);
-    long takers = workers.takers().filter(taker -> taker.equals(worker) || !isBroken(taker)).count();
+    long takers = workers
+        .takers()
+        .filter(taker -> taker.equals(worker) || !isBroken(taker))
+        .count();
     long taken = workers.all().stream().mapToLong(each -> each.slots).sum() - worker.slots;
     long slots = Math.min(Math.ceilDiv(concurrency, takers), concurrency - taken);
     return Math.clamp(slots, 0, isBroken(worker) ? 1 : worker.limits.perNode());
@@ -140,7 +143,8 @@ final class Selection {
           }
         }
         skips = choice == Choice.SKIP_JOB && skips < MOST_SKIPS_IN_LANE ? skips + 1 : 0;
-        place = state.rows.first(skips > 0 ? Rows.after(place.key()) : Keys.endOfLane(place.key()), to);
+        place =
+            state.rows.first(skips > 0 ? Rows.after(place.key()) : Keys.endOfLane(place.key()), to);
       }
       return null;
     }
@@ -164,7 +168,8 @@ final class Selection {
     private boolean avoids(JobRow job) {
       return worker.name.equals(job.node)
           && (isBroken(worker)
-              || (workers.takers().anyMatch(this::isAlternative) && !isReached(job.since + PREFERENCE)));
+              || (workers.takers().anyMatch(this::isAlternative)
+                  && !isReached(job.since + PREFERENCE)));
     }
 
     private boolean isAlternative(Worker other) {

@@ -8,7 +8,11 @@ import java.util.List;
 
 /** Does what time makes due, a slice in each turn: starts of scheduled jobs, sweeps of batches, callbacks and expiry. */
 record Upkeep(
-    QueueState state, JobTable jobs, BatchTable batches, Commands commands, CallbackLists callbacks) {
+    QueueState state,
+    JobTable jobs,
+    BatchTable batches,
+    Commands commands,
+    CallbackLists callbacks) {
 
   void runIfDue(Surroundings outside) {
     if (state.due <= state.now) {
@@ -59,7 +63,9 @@ record Upkeep(
 
   private void cancel(BatchSweep sweep) {
     BatchSweep rest = sweep;
-    for (; !state.rows.isBusy() && rest.next() < sweep.next() + 5 * QueueState.SLICE; rest = rest.continuingAt(rest.next() + 1)) {
+    for (;
+        !state.rows.isBusy() && rest.next() < sweep.next() + 5 * QueueState.SLICE;
+        rest = rest.continuingAt(rest.next() + 1)) {
       if (!commands.cancelMember(rest)) {
         sweep.end(state);
         return;

@@ -23,7 +23,6 @@ final class Worker {
   final long number;
   final String name;
   long sequence;
-  
 
   /** Null if it takes no jobs. */
   @Nullable
@@ -74,12 +73,9 @@ final class Worker {
   }
 
   byte[] encode() {
-    Fields.Writer out = new Fields.Writer()
-        .number(number)
-        .text(name)
-        .number(sequence)
-        
-        .number(slots);
+    Fields.Writer out =
+        new Fields.Writer().number(number).text(name).number(sequence).number(slots);
+
     Limits taken = requireNonNullElse(limits, new Limits(0, 0, 0, 0, 0));
     return out.number(taken.concurrency())
         .number(taken.perNode())
@@ -93,7 +89,7 @@ final class Worker {
     Fields.Reader in = new Fields.Reader(row);
     Worker worker = new Worker(node, in.number(), requireNonNull(in.text()));
     worker.sequence = in.number();
-    
+
     worker.slots = in.integer();
     Limits taken = new Limits(in.integer(), in.integer(), in.integer(), in.integer(), in.number());
     worker.limits = taken.perNode() == 0 ? null : taken;

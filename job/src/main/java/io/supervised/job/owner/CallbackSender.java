@@ -22,10 +22,15 @@ record CallbackSender(ChildActivation owner, EntityPages pages, ValueCodec codec
       return true;
     }
     try {
-      return send((Callback) codec.decode(requireNonNull(payload.get().value())), payload.get().context());
+      return send(
+          (Callback) codec.decode(requireNonNull(payload.get().value())),
+          payload.get().context());
     } catch (OutboxFullException | SerializationException later) {
       owner.logThrottled(
-          owner.child(), "callback", later, cause -> OwnerMessages.logCallbackWaits(owner.child(), cause));
+          owner.child(),
+          "callback",
+          later,
+          cause -> OwnerMessages.logCallbackWaits(owner.child(), cause));
       return false;
     }
   }

@@ -18,7 +18,8 @@ public class LocalOwners {
    *
    * @param problem why its storage fails, if it does
    */
-  public record Reading(Answer.Condition condition, Optional<String> problem, Supplier<Instant> clock) {}
+  public record Reading(
+      Answer.Condition condition, Optional<String> problem, Supplier<Instant> clock) {}
 
   private final PageCache cache = new PageCache(Runtime.getRuntime().maxMemory() / 12);
   private final Map<String, Reading> readings = new ConcurrentHashMap<>();

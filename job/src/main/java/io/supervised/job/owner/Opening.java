@@ -53,7 +53,11 @@ final class Opening {
     this.pages = new EntityPages(supervisor, self.id());
     this.alarm = alarm;
     Host host = new Host(
-        new UntilClosed(), cache, this::fork, self::checkpoint, supervisor.libraryNode().maxStateSize());
+        new UntilClosed(),
+        cache,
+        this::fork,
+        self::checkpoint,
+        supervisor.libraryNode().maxStateSize());
     this.rows = new PagedRows(host, stored, self.now().toEpochMilli(), lost);
   }
 
@@ -97,8 +101,13 @@ final class Opening {
     long next = Math.min(machine.nextTick(), collectGarbage(machine, now));
     byte[] commit = rows.commit(now / 1_000);
     hurries = rows.isBusy();
-    long upkeep = rows.upkeepAt().stream().map(millis -> millis * 1_000).filter(time -> time > now).findAny().orElse(Alarm.NEVER);
-    long retry = rows.failure().isPresent() || hurries ? now + Micros.of(AFTER_FAILURE) : Alarm.NEVER;
+    long upkeep = rows.upkeepAt().stream()
+        .map(millis -> millis * 1_000)
+        .filter(time -> time > now)
+        .findAny()
+        .orElse(Alarm.NEVER);
+    long retry =
+        rows.failure().isPresent() || hurries ? now + Micros.of(AFTER_FAILURE) : Alarm.NEVER;
     alarm.set(Math.min(hurries && next <= now ? retry : next, Math.min(upkeep, retry)), now);
     return commit;
   }

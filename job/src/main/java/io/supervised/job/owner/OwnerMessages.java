@@ -35,7 +35,8 @@ public final class OwnerMessages {
         + "' stores the jobs of a queue, and cannot be edited. Cancel or retry a job instead";
   }
 
-  static NotExecutedException notAnswered(String queue, Duration deadline, @Nullable Throwable cause) {
+  static NotExecutedException notAnswered(
+      String queue, Duration deadline, @Nullable Throwable cause) {
     NotExecutedException refusal = new NotExecutedException("SUPV08993: The queue '" + queue
         + "' has not taken a request within " + deadline.toMillis()
         + " ms, so it had no effect. Repeat it, and check the problem list if this recurs");
@@ -44,8 +45,9 @@ public final class OwnerMessages {
   }
 
   static OutcomeUnknownException notConfirmed(String queue, @Nullable Throwable cause) {
-    OutcomeUnknownException unknown = new OutcomeUnknownException("SUPV08994: The queue '" + queue
-        + "' has not confirmed a request, which may have had its effect. Repeat it, and check the problem list if this recurs");
+    OutcomeUnknownException unknown = new OutcomeUnknownException(
+        "SUPV08994: The queue '" + queue
+            + "' has not confirmed a request, which may have had its effect. Repeat it, and check the problem list if this recurs");
     unknown.initCause(cause);
     return unknown;
   }
@@ -62,7 +64,8 @@ public final class OwnerMessages {
   static void logLossAccepted(String queue, long failed) {
     LOG.log(
         System.Logger.Level.WARNING,
-        "SUPV08996: The queue '" + queue + "' continues without its lost pages, and has failed " + failed
+        "SUPV08996: The queue '" + queue + "' continues without its lost pages, and has failed "
+            + failed
             + " jobs that were on them. List its failed jobs, and submit those again that have not run");
   }
 

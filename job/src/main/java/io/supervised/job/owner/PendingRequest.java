@@ -21,7 +21,7 @@ final class PendingRequest {
   boolean inDoubt;
 
   PendingRequest(Request request) {
- this.request = request;
- this.patient = request instanceof Request.Look look && look.watch();
+    this.request = request;
+    this.patient = request instanceof Request.Look look && look.watch();
   }
 }

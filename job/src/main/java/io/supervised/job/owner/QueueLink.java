@@ -46,7 +46,10 @@ public final class QueueLink {
   private @Nullable Throwable lastFailure;
 
   /** What one exchange carries. */
-  private record Round(Exchange exchange, List<PendingRequest> requests, @Nullable Reporter reporter) {}
+  private record Round(
+      Exchange exchange,
+      List<PendingRequest> requests,
+      @Nullable Reporter reporter) {}
 
   public QueueLink(Supervisor supervisor, String queue) {
     this.supervisor = supervisor;
@@ -96,7 +99,9 @@ public final class QueueLink {
 
   /** Ends the wait for some requests, and returns the exception for their caller. */
   synchronized SupervisedException giveUp(List<PendingRequest> given, Duration deadline) {
-    boolean inDoubt = given.stream().anyMatch(each -> each.inFlight || each.inDoubt || each.answer.state() == Future.State.SUCCESS);
+    boolean inDoubt = given.stream()
+        .anyMatch(
+            each -> each.inFlight || each.inDoubt || each.answer.state() == Future.State.SUCCESS);
     given.forEach(each -> each.answer.cancel(false));
     return inDoubt
         ? OwnerMessages.notConfirmed(queue, lastFailure)
@@ -173,19 +178,25 @@ public final class QueueLink {
     String node = supervisor.localNode().incarnation().toString();
     int size = exchangeSize();
     List<PendingRequest> taken = new ArrayList<>();
-    for (int weight = 0; weight < size && !requests.isEmpty(); weight += taken.getLast().request.weight()) {
+    for (int weight = 0;
+        weight < size && !requests.isEmpty();
+        weight += taken.getLast().request.weight()) {
       taken.add(requests.remove());
       taken.getLast().inFlight = true;
     }
     List<Request> carried = taken.stream().map(each -> each.request).toList();
     // The reply to a submission can then bring its job, in the same commit.
-    Reporter reporting =
-        reporter != null && (news || (reporter.hasRoom() && carried.stream().anyMatch(Request.Submit.class::isInstance)))
-            ? reporter
-            : null;
+    Reporter reporting = reporter != null
+            && (news
+                || (reporter.hasRoom()
+                    && carried.stream().anyMatch(Request.Submit.class::isInstance)))
+        ? reporter
+        : null;
     nudged = false;
     return new Round(
-        new Exchange(node, carried, reporting == null ? null : reporting.report(++sequence, size)), taken, reporting);
+        new Exchange(node, carried, reporting == null ? null : reporting.report(++sequence, size)),
+        taken,
+        reporting);
   }
 
   /** False if the queue was too busy to take anything. */
@@ -200,7 +211,11 @@ public final class QueueLink {
       Optional.ofNullable(round.reporter()).ifPresent(worker -> worker.answered(reply.work()));
     } catch (NoSuchChildException absent) {
       Optional.ofNullable(round.reporter()).ifPresent(Reporter::queueIsAbsent);
-      return answered(round, new Reply(0, exchange.requests().stream().map(Answer::ofEmptyQueue).toList(), List.of(), null), true);
+      return answered(
+          round,
+          new Reply(
+              0, exchange.requests().stream().map(Answer::ofEmptyQueue).toList(), List.of(), null),
+          true);
     }
     Reply.Work work = reply.work();
     boolean idle = work == null ? round.reporter() == null : !work.more();
@@ -245,14 +260,16 @@ public final class QueueLink {
         putBack(round.requests());
       }
       concerned = (round == null ? requests.stream() : round.requests().stream())
-          .filter(each -> !(failure instanceof SupervisedException && (each.inDoubt || each.patient)))
+          .filter(
+              each -> !(failure instanceof SupervisedException && (each.inDoubt || each.patient)))
           .toList();
     }
     waits.replyLost();
     if (round != null && round.reporter() != null) {
       round.reporter().answered(null);
     }
-    concerned.forEach(each -> each.answer.completeExceptionally(refused ? failure : OwnerMessages.notConfirmed(queue, failure)));
+    concerned.forEach(each -> each.answer.completeExceptionally(
+        refused ? failure : OwnerMessages.notConfirmed(queue, failure)));
   }
 
   /** Fails all that waits. */

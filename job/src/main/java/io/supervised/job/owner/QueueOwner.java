@@ -113,7 +113,8 @@ public class QueueOwner implements Operable {
     }
   }
 
-  private record Outside(long now, Map<String, ClusterNode> nodes, long retention, CallbackSender callbacks)
+  private record Outside(
+      long now, Map<String, ClusterNode> nodes, long retention, CallbackSender callbacks)
       implements Surroundings {
     @Override
     public Set<String> members() {
@@ -189,7 +190,7 @@ public class QueueOwner implements Operable {
       publish(present.machine.condition(), present.opening.rows.failure(), now);
       commit = present.opening.commit(present.machine, outside.now());
       present.commit = commit;
- failing = false;
+      failing = false;
       return result;
     } catch (LostPageException lost) {
       close();
@@ -203,7 +204,9 @@ public class QueueOwner implements Operable {
   }
 
   private boolean isStopped(Instant now) {
-    return loss != null && session == null && Duration.between(loss.met(), now).abs().compareTo(AFTER_LOSS) < 0;
+    return loss != null
+        && session == null
+        && Duration.between(loss.met(), now).abs().compareTo(AFTER_LOSS) < 0;
   }
 
   private Session open() {
@@ -230,7 +233,8 @@ public class QueueOwner implements Operable {
 
   private void publish(Answer.Condition condition, Optional<Throwable> failure, Instant now) {
     if (failure.orElse(null) instanceof LostPageException lost) {
-      String message = OwnerMessages.lostPage(self.id(), pages().childOf(lost.page()), Repair.describe(lost.keys()));
+      String message = OwnerMessages.lostPage(
+          self.id(), pages().childOf(lost.page()), Repair.describe(lost.keys()));
       if (loss == null || !loss.message().equals(message)) {
         OwnerMessages.logLoss(message);
       }
@@ -282,13 +286,14 @@ public class QueueOwner implements Operable {
       long now = Micros.of(self.now());
       damaged.rows.acceptLoss(
           !slots.isEmpty(),
-          doubtful -> OwnerMessages.logLossAccepted(self.id(), Repair.run(damaged.rows, doubtful, now)));
+          doubtful ->
+              OwnerMessages.logLossAccepted(self.id(), Repair.run(damaged.rows, doubtful, now)));
       commit = damaged.rows.snapshot();
     } finally {
       damaged.close();
     }
     loss = null;
- failing = false;
- resume();
+    failing = false;
+    resume();
   }
 }

@@ -44,14 +44,18 @@ public final class QueueRequests {
     List<Answer> answers = new ArrayList<>();
     while (answers.size() < requests.size()) {
       List<Request> window = new ArrayList<>();
-      for (Request request : requests.subList(answers.size(), Math.min(requests.size(), answers.size() + WINDOW))) {
+      for (Request request :
+          requests.subList(answers.size(), Math.min(requests.size(), answers.size() + WINDOW))) {
         Value value = request.value();
         window.add(value == null || !isLarge(value) ? request : request.with(store(value)));
         if (value != null && isLarge(value)) {
-          break; // it is repeated if its page has been reserved for too long, and no request may overtake it
+          break; // it is repeated if its page has been reserved for too long, and no request may
+          // overtake it
         }
       }
-      await(window).stream().filter(answer -> answer != Answer.Plain.STALE_PAGE).forEach(answers::add);
+      await(window).stream()
+          .filter(answer -> answer != Answer.Plain.STALE_PAGE)
+          .forEach(answers::add);
     }
     return answers;
   }

@@ -26,7 +26,8 @@ final class Gaps {
       ends.clear();
     }
     Map.Entry<String, String> before = ends.floorEntry(from);
-    String start = before != null && from.compareTo(before.getValue()) <= 0 ? before.getKey() : from;
+    String start =
+        before != null && from.compareTo(before.getValue()) <= 0 ? before.getKey() : from;
     String end = skip(to);
     ends.subMap(start, end).clear();
     ends.put(start, end);

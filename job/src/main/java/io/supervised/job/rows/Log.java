@@ -135,8 +135,8 @@ final class Log {
       long first = to - RING; // a former owner may have written slots that no durable commit names
       erasure = new Task<>(host, () -> {
         LongStream.range(first, before)
-.filter(slot -> requireNonNullElse(host.store().read(nameOf(slot)), NONE).length > 0)
-.forEach(slot -> store(slot, NONE));
+            .filter(slot -> requireNonNullElse(host.store().read(nameOf(slot)), NONE).length > 0)
+            .forEach(slot -> store(slot, NONE));
         return before;
       });
     }
@@ -152,6 +152,9 @@ final class Log {
   }
 
   Optional<Throwable> failure() {
-    return Stream.of(write, erasure).filter(Objects::nonNull).flatMap(task -> task.failure().stream()).findFirst();
+    return Stream.of(write, erasure)
+        .filter(Objects::nonNull)
+        .flatMap(task -> task.failure().stream())
+        .findFirst();
   }
 }

@@ -26,7 +26,8 @@ record Page(int height, List<Change> entries, int heapSize) {
     ByteArrayOutputStream stored = new ByteArrayOutputStream(entries.length / 2);
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
         OutputStream out = new DeflaterOutputStream(stored, deflater, 8_192)) {
-      out.write(new Output().number(FORMAT).text(label).number(height).bytes(entries).toBytes());
+      out.write(
+          new Output().number(FORMAT).text(label).number(height).bytes(entries).toBytes());
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -67,5 +68,4 @@ record Page(int height, List<Change> entries, int heapSize) {
     }
     return low - 1;
   }
-
 }

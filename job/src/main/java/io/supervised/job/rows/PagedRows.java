@@ -293,7 +293,8 @@ public final class PagedRows implements Rows {
   public void acceptLoss(boolean lostSlots, Consumer<Predicate<String>> repair) {
     Set<String> later = new HashSet<>();
     if (lostSlots) { // a change after such a slot may depend on it
-      Stream.of(tail, table).forEach(layer -> layer.changes().forEach(each -> later.add(each.key())));
+      Stream.of(tail, table)
+          .forEach(layer -> layer.changes().forEach(each -> later.add(each.key())));
     }
     List<KeyRange> lost = new ArrayList<>();
     runs.rewrite(List.of(tail, table), lost::add);

@@ -94,12 +94,18 @@ final class RunSet {
     Run target = newRun(tier);
     boolean oldest = runs.isEmpty() || inputs.contains(runs.getLast());
     builds.add(new Build(
-        target, inputs, commits.next(), new Task<>(host, () -> write(target, layers.get(), oldest))));
+        target,
+        inputs,
+        commits.next(),
+        new Task<>(host, () -> write(target, layers.get(), oldest))));
   }
 
   private void merge(List<RunLayer> neighbours, int tier) {
     List<RunLayer> inputs = List.copyOf(neighbours);
-    build(tier, inputs, () -> inputs.stream().map(run -> run.uncached().upFrom("")).toList());
+    build(
+        tier,
+        inputs,
+        () -> inputs.stream().map(run -> run.uncached().upFrom("")).toList());
   }
 
   /** Merges all runs into one without hidden rows. False if it must wait for another merge. */

@@ -54,7 +54,9 @@ final class RunWriter {
   }
 
   private boolean isRootWritten(int height) {
-    return height > 1 && height == levels.size() - 1 && levels.get(height).entries.size() == 1;
+    return height > 1
+        && height == levels.size() - 1
+        && levels.get(height).entries.size() == 1;
   }
 
   private void add(int height, Change entry) {

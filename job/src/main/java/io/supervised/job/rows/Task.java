@@ -36,7 +36,9 @@ final class Task<V> {
       attempt = null;
       failedAt = now;
     }
-    return attempt != null && attempt.isDone() ? Optional.of(attempt.resultNow()) : Optional.empty();
+    return attempt != null && attempt.isDone()
+        ? Optional.of(attempt.resultNow())
+        : Optional.empty();
   }
 
   /** Empty unless an attempt has failed. */

@@ -60,7 +60,10 @@ final class QueueModel {
   void committed(Exchange exchange, Reply reply, long now) {
     Reply.Work work = reply.work();
     if (work != null) {
-      requireNonNull(exchange.report()).notices().subList(0, work.notices()).forEach(notice -> noticed(notice, now));
+      requireNonNull(exchange.report())
+          .notices()
+          .subList(0, work.notices())
+          .forEach(notice -> noticed(notice, now));
     }
     for (int at = 0; at < reply.answers().size(); at++) {
       answered(exchange.requests().get(at), reply.answers().get(at), now);
@@ -105,8 +108,11 @@ final class QueueModel {
     assertThat(now).isGreaterThanOrEqualTo(job.notBefore);
     assertThat(grant.fence()).isGreaterThan(job.lastFence);
     assertThat(grant.attempt()).isEqualTo(job.failedAttempts + 1);
-    assertThat(new String(grant.input().bytes(), StandardCharsets.UTF_8)).isEqualTo(grant.subject().label());
-    if (job.arrival > 0 && (limits.concurrency() == 1 || (limits.perKey() == 1 && !job.place.key().equals(Request.Place.NO_KEY)))) {
+    assertThat(new String(grant.input().bytes(), StandardCharsets.UTF_8))
+        .isEqualTo(grant.subject().label());
+    if (job.arrival > 0
+        && (limits.concurrency() == 1
+            || (limits.perKey() == 1 && !job.place.key().equals(Request.Place.NO_KEY)))) {
       assertThat(jobs.values())
           .as("the earlier jobs of the lane of %s", grant.subject())
           .noneMatch(other -> other.arrival > 0
@@ -123,7 +129,11 @@ final class QueueModel {
       case Request.Submit submit -> submitted(submit, answer, now);
       case Request.Open open -> {
         if (answer != Plain.FULL) {
-          assertThat(answer).isEqualTo(batches.putIfAbsent(open.subject().id(), open.size()) == null ? Plain.CREATED : Plain.EXISTS);
+          assertThat(answer)
+              .isEqualTo(
+                  batches.putIfAbsent(open.subject().id(), open.size()) == null
+                      ? Plain.CREATED
+                      : Plain.EXISTS);
         }
       }
       case Request.Pause pause -> paused = pause.paused();
@@ -144,13 +154,15 @@ final class QueueModel {
     long backlog = count(status -> !status.isFinal());
     if (answer == Plain.FULL) {
       assertThat(job).isNull();
-      assertThat(backlog + batches.values().stream().mapToInt(size -> size).sum()).isGreaterThanOrEqualTo(submit.capacity());
+      assertThat(backlog + batches.values().stream().mapToInt(size -> size).sum())
+          .isGreaterThanOrEqualTo(submit.capacity());
       return;
     }
     assertThat(answer).isEqualTo(job == null ? Plain.CREATED : Plain.EXISTS);
     if (job == null) {
       if (!submit.subject().isInBatch()) {
-        assertThat(backlog - Math.min(limits.concurrency(), 3L * limits.perNode())).isLessThan(submit.capacity());
+        assertThat(backlog - Math.min(limits.concurrency(), 3L * limits.perNode()))
+            .isLessThan(submit.capacity());
       }
       job = new Job();
       job.arrival = submit.place().delay() == 0 ? ++arrivals : 0;
@@ -174,7 +186,9 @@ final class QueueModel {
     }
     if (job == null) {
       for (int index = 0; index < requireNonNull(batches.get(subject.id())); index++) {
-        end(jobs.computeIfAbsent(new Subject(subject.id(), index), _ -> new Job()), Status.CANCELLED);
+        end(
+            jobs.computeIfAbsent(new Subject(subject.id(), index), _ -> new Job()),
+            Status.CANCELLED);
       }
     } else if (command.action() == Request.Action.CANCEL) {
       end(job, Status.CANCELLED);
@@ -192,13 +206,19 @@ final class QueueModel {
       Map<Status, Long> counts = jobs.entrySet().stream()
           .filter(each -> each.getKey().isInBatch() && each.getKey().id().equals(subject.id()))
           .collect(Collectors.groupingBy(each -> each.getValue().status, Collectors.counting()));
-      assertThat(batch.succeeded()).isEqualTo(counts.getOrDefault(Status.SUCCEEDED, 0L).intValue());
-      assertThat(batch.failed()).isEqualTo(counts.getOrDefault(Status.FAILED, 0L).intValue());
+      assertThat(batch.succeeded())
+          .isEqualTo(counts.getOrDefault(Status.SUCCEEDED, 0L).intValue());
+      assertThat(batch.failed())
+          .isEqualTo(counts.getOrDefault(Status.FAILED, 0L).intValue());
       assertThat(!settled || batch.isDone()).isTrue();
     } else if (answer instanceof Answer.JobView view) {
-      assertThat(view.status().isFinal() ? view.status() : Status.WAITING).as("%s", subject).isEqualTo(requireNonNull(job).status);
+      assertThat(view.status().isFinal() ? view.status() : Status.WAITING)
+          .as("%s", subject)
+          .isEqualTo(requireNonNull(job).status);
     } else {
-      assertThat(subject.isBatch() ? batches.containsKey(subject.id()) : job != null).as("%s exists", subject).isFalse();
+      assertThat(subject.isBatch() ? batches.containsKey(subject.id()) : job != null)
+          .as("%s exists", subject)
+          .isFalse();
     }
   }
 }

@@ -51,7 +51,11 @@ class QueueSimulationTest {
       random = new Random(seed);
       boolean metered = random.nextInt(4) == 0;
       limits = new Limits(
-          anyOf(1, 2, 5, Limits.NONE), anyOf(1, 3, 10), anyOf(1, 2, Limits.NONE), metered ? 5 : 0, metered ? SECOND : 0);
+          anyOf(1, 2, 5, Limits.NONE),
+          anyOf(1, 3, 10),
+          anyOf(1, 2, Limits.NONE),
+          metered ? 5 : 0,
+          metered ? SECOND : 0);
       capacity = anyOf(60, Limits.NONE);
       queue = new SimulatedQueue(random);
       model = new QueueModel(limits);
@@ -115,13 +119,15 @@ class QueueSimulationTest {
         node.requests.add(new Request.Open(batch, BATCH_SIZE, capacity));
       } else if (kind < 5 && model.batches.containsKey(batch.id())) {
         Request.Place place = anyPlace();
-        IntStream.range(0, BATCH_SIZE).forEach(index -> node.requests.add(submission(new Subject(batch.id(), index), place)));
+        IntStream.range(0, BATCH_SIZE)
+            .forEach(index -> node.requests.add(submission(new Subject(batch.id(), index), place)));
       } else if (kind < 6) {
         node.requests.add(new Request.Command(batch, Request.Action.CANCEL, id));
       } else if (kind < 9) {
         node.requests.add(new Request.Pause(kind == 6));
       } else if (kind < 30) {
-        node.requests.add(new Request.Command(job, kind < 18 ? Request.Action.CANCEL : Request.Action.RETRY, id));
+        node.requests.add(
+            new Request.Command(job, kind < 18 ? Request.Action.CANCEL : Request.Action.RETRY, id));
       } else if (kind < 40) {
         node.requests.add(new Request.Listen(job, id, valueOf(id), id));
       } else if (kind < 55) {
@@ -133,7 +139,10 @@ class QueueSimulationTest {
 
     Request.Place anyPlace() {
       return new Request.Place(
-          anyOf(0, 2, 2, 2), List.of(Request.Place.NO_KEY, "a", "b", "c").get(random.nextInt(4)), 0, anyOf(0, 0, 0, 3) * SECOND);
+          anyOf(0, 2, 2, 2),
+          List.of(Request.Place.NO_KEY, "a", "b", "c").get(random.nextInt(4)),
+          0,
+          anyOf(0, 0, 0, 3) * SECOND);
     }
 
     Request submission(Subject job, Request.Place place) {
@@ -176,22 +185,37 @@ class QueueSimulationTest {
       int outcome = random.nextInt(20);
       Event event = outcome < 14
           ? Event.SUCCEEDED
-          : List.of(Event.RETRIED, Event.RETRIED, Event.RETRIED, Event.EXHAUSTED, Event.REJECTED, Event.STOPPED).get(outcome - 14);
+          : List.of(
+                  Event.RETRIED,
+                  Event.RETRIED,
+                  Event.RETRIED,
+                  Event.EXHAUSTED,
+                  Event.REJECTED,
+                  Event.STOPPED)
+              .get(outcome - 14);
       node.end(grant, event, SECOND, this::started);
     }
 
     /** Checks the limits on what really runs. */
     void started(Grant grant) {
-      List<Grant> running = nodes.stream().flatMap(node -> node.running.stream()).toList();
-      assertThat(running).map(Grant::job).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(limits.concurrency());
+      List<Grant> running =
+          nodes.stream().flatMap(node -> node.running.stream()).toList();
+      assertThat(running)
+          .map(Grant::job)
+          .doesNotHaveDuplicates()
+          .hasSizeLessThanOrEqualTo(limits.concurrency());
       assertThat(nodes).allMatch(node -> node.running.size() <= limits.perNode());
       String key = keyOf(grant);
       if (!key.equals(Request.Place.NO_KEY)) {
-        assertThat(running).filteredOn(each -> keyOf(each).equals(key)).hasSizeLessThanOrEqualTo(limits.perKey());
+        assertThat(running)
+            .filteredOn(each -> keyOf(each).equals(key))
+            .hasSizeLessThanOrEqualTo(limits.perKey());
       }
       starts.add(queue.now);
       if (limits.starts() > 0) {
-        assertThat(starts).filteredOn(time -> time > queue.now - limits.period()).hasSizeLessThanOrEqualTo(limits.starts());
+        assertThat(starts)
+            .filteredOn(time -> time > queue.now - limits.period())
+            .hasSizeLessThanOrEqualTo(limits.starts());
       }
     }
 
@@ -207,8 +231,14 @@ class QueueSimulationTest {
       }
       List<Request> last = nodes.getFirst().requests;
       last.add(new Request.Pause(false));
-      model.batches.keySet().forEach(batch -> IntStream.range(0, BATCH_SIZE).forEach(index -> last.add(submission(new Subject(batch, index), anyPlace()))));
-      for (int left = 200_000; !last.isEmpty() || model.count(status -> !status.isFinal()) > 0; left--) {
+      model
+          .batches
+          .keySet()
+          .forEach(batch -> IntStream.range(0, BATCH_SIZE)
+              .forEach(index -> last.add(submission(new Subject(batch, index), anyPlace()))));
+      for (int left = 200_000;
+          !last.isEmpty() || model.count(status -> !status.isFinal()) > 0;
+          left--) {
         assertThat(left).as("steps until all jobs have ended").isPositive();
         step(false);
       }
@@ -218,11 +248,16 @@ class QueueSimulationTest {
     }
 
     void checkEnd() {
-      Stream.concat(model.jobs.keySet().stream(), model.batches.keySet().stream().map(Subject::batch))
-          .forEach(subject -> model.check(subject, queue.ask(new Request.Look(subject, false)), true));
+      Stream.concat(
+              model.jobs.keySet().stream(), model.batches.keySet().stream().map(Subject::batch))
+          .forEach(
+              subject -> model.check(subject, queue.ask(new Request.Look(subject, false)), true));
       Answer.Condition condition = (Answer.Condition) queue.ask(new Request.Survey());
       for (Status status : Status.ALL) {
-        assertThat(condition.count(status)).as("%s", status).isEqualTo(model.count(status::equals)).isEqualTo(listed(status));
+        assertThat(condition.count(status))
+            .as("%s", status)
+            .isEqualTo(model.count(status::equals))
+            .isEqualTo(listed(status));
       }
       assertThat(queue.sent).containsExactlyInAnyOrderElementsOf(model.fired);
     }
@@ -231,7 +266,8 @@ class QueueSimulationTest {
       Set<Subject> all = new HashSet<>();
       String cursor = "";
       do {
-        Answer.JobViews page = (Answer.JobViews) queue.ask(new Request.ListJobs(status, cursor, 17));
+        Answer.JobViews page =
+            (Answer.JobViews) queue.ask(new Request.ListJobs(status, cursor, 17));
         page.jobs().forEach(job -> assertThat(all.add(job.job())).isTrue());
         cursor = page.next();
       } while (!cursor.isEmpty());

@@ -43,7 +43,8 @@ final class SimulatedNode {
     return new Exchange(
         id,
         List.copyOf(requests),
-        new Exchange.Report(id, ++sequence, limits, received, running.size(), ahead, List.copyOf(notices)));
+        new Exchange.Report(
+            id, ++sequence, limits, received, running.size(), ahead, List.copyOf(notices)));
   }
 
   void replied(Reply reply, Consumer<Grant> started) {

@@ -58,7 +58,8 @@ final class SimulatedQueue implements Surroundings {
   /** Lets the background work catch up if the queue is full. */
   Answer ask(Request request) {
     while (true) {
-      List<Answer> answers = exchange(new Exchange("client", List.of(request), null)).answers();
+      List<Answer> answers =
+          exchange(new Exchange("client", List.of(request), null)).answers();
       owner.runAll();
       if (!answers.isEmpty()) {
         return answers.getFirst();

@@ -40,7 +40,8 @@ class PagedRowsTest {
     final SimulatedOwner owner;
 
     /** The model at each commit that may survive, by its tag. */
-    final NavigableMap<Integer, TreeMap<String, String>> history = new TreeMap<>(Map.of(0, new TreeMap<>()));
+    final NavigableMap<Integer, TreeMap<String, String>> history =
+        new TreeMap<>(Map.of(0, new TreeMap<>()));
 
     TreeMap<String, String> model = new TreeMap<>();
     PagedRows rows;
@@ -54,7 +55,9 @@ class PagedRowsTest {
     }
 
     String anyKey() {
-      return (char) ('a' + random.nextInt(3)) + Integer.toString(random.nextInt(300), 7) + (random.nextInt(50) == 0 ? "\ud800" : "");
+      return (char) ('a' + random.nextInt(3))
+          + Integer.toString(random.nextInt(300), 7)
+          + (random.nextInt(50) == 0 ? "\ud800" : "");
     }
 
     void change() {
@@ -74,17 +77,22 @@ class PagedRowsTest {
 
     void read() {
       String key = anyKey();
-      assertThat(Optional.ofNullable(rows.get(key)).map(value -> new String(value, UTF_8))).isEqualTo(Optional.ofNullable(model.get(key)));
+      assertThat(Optional.ofNullable(rows.get(key)).map(value -> new String(value, UTF_8)))
+          .isEqualTo(Optional.ofNullable(model.get(key)));
       String from = key.substring(0, 1 + random.nextInt(2));
       String to = Collections.max(List.of(from, anyKey()));
       int limit = 1 + random.nextInt(8);
       NavigableMap<String, String> range = model.subMap(from, true, to, false);
-      assertThat(entries(rows.ascending(from, to, limit))).isEqualTo(range.entrySet().stream().limit(limit).toList());
-      assertThat(entries(rows.descending(from, to, limit))).isEqualTo(range.descendingMap().entrySet().stream().limit(limit).toList());
+      assertThat(entries(rows.ascending(from, to, limit)))
+          .isEqualTo(range.entrySet().stream().limit(limit).toList());
+      assertThat(entries(rows.descending(from, to, limit)))
+          .isEqualTo(range.descendingMap().entrySet().stream().limit(limit).toList());
     }
 
     static List<Map.Entry<String, String>> entries(List<Rows.Row> found) {
-      return found.stream().map(row -> Map.entry(row.key(), new String(row.value(), UTF_8))).toList();
+      return found.stream()
+          .map(row -> Map.entry(row.key(), new String(row.value(), UTF_8)))
+          .toList();
     }
 
     void turn() {
@@ -129,7 +137,10 @@ class PagedRowsTest {
       Set<String> found = new HashSet<>();
       owner.pages.values().stream().filter(page -> page.length > 0).forEach(page -> {
         try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(page))) {
-          java.util.regex.Pattern.compile("value\\d+;").matcher(new String(in.readAllBytes(), UTF_8)).results().forEach(each -> found.add(each.group()));
+          java.util.regex.Pattern.compile("value\\d+;")
+              .matcher(new String(in.readAllBytes(), UTF_8))
+              .results()
+              .forEach(each -> found.add(each.group()));
         } catch (IOException impossible) {
           throw new UncheckedIOException(impossible);
         }
@@ -169,9 +180,9 @@ class PagedRowsTest {
       trial.crash();
       trial.settle();
       for (int day = 0; day < 2; day++) {
- trial.now += DAY;
- trial.settle();
-}
+        trial.now += DAY;
+        trial.settle();
+      }
 
       trial.compareAll();
       assertThat(trial.model.values()).containsAll(trial.stored());
@@ -213,7 +224,9 @@ class PagedRowsTest {
       }
       trial.settle();
       trial.owner.makeDurable();
-      List<String> names = trial.owner.pages.keySet().stream().filter(name -> !name.startsWith("log/")).toList();
+      List<String> names = trial.owner.pages.keySet().stream()
+          .filter(name -> !name.startsWith("log/"))
+          .toList();
       String name = names.get(trial.random.nextInt(names.size()));
       byte[] page = requireNonNull(trial.owner.pages.remove(name));
       if (damaged) {
@@ -222,10 +235,14 @@ class PagedRowsTest {
       }
 
       assertThatThrownBy(() -> trial.owner.open(trial.now).ascending("", "z", 10_000))
-          .isInstanceOfSatisfying(LostPageException.class, lost -> assertThat(lost.page()).isEqualTo(name));
+          .isInstanceOfSatisfying(
+              LostPageException.class, lost -> assertThat(lost.page()).isEqualTo(name));
       PagedRows rows = trial.owner.open(trial.now);
       rows.acceptLoss(false, doubtful -> {
-        rows.ascending("", "z", 10_000).stream().map(Rows.Row::key).filter(doubtful).forEach(rows::delete);
+        rows.ascending("", "z", 10_000).stream()
+            .map(Rows.Row::key)
+            .filter(doubtful)
+            .forEach(rows::delete);
         trial.model.keySet().removeIf(doubtful);
       });
       trial.owner.store(rows.snapshot(), 0);
