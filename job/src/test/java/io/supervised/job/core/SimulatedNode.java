@@ -64,6 +64,10 @@ final class SimulatedNode {
     startReserve(started);
   }
 
+  void survived(Grant grant) {
+    notices.add(Notice.of(grant, Event.SURVIVED));
+  }
+
   private void startReserve(Consumer<Grant> started) {
     while (!reserve.isEmpty() && running.size() < slots) {
       Grant grant = reserve.remove();
