@@ -40,7 +40,13 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {Jobs.class, OwnerTest.Sync.class, OwnerTest.Echo.class, OwnerTest.Customer.class, OwnerTest.Office.class},
+    beans = {
+      Jobs.class,
+      OwnerTest.Sync.class,
+      OwnerTest.Echo.class,
+      OwnerTest.Customer.class,
+      OwnerTest.Office.class
+    },
     settings = "supervised.state.max-size=65536")
 class OwnerTest {
 
@@ -198,7 +204,8 @@ class OwnerTest {
     pages().stream().filter(page -> page.matches(".*/[1-9]")).forEach(pages::delete);
     node.supervisor().restartChild("supervised-queue/echo");
 
-    assertThatThrownBy(() -> numbers(0, 3_000).forEach(index -> batch.job(Integer.parseInt(index)).status()))
+    assertThatThrownBy(() -> numbers(0, 3_000)
+            .forEach(index -> batch.job(Integer.parseInt(index)).status()))
         .isInstanceOf(StateUnavailableException.class)
         .hasMessageContainingAll("SUPV08990", "supervised-queue-page/echo/", "accept-loss");
     assertThat(node.get(QueueCatalog.class).readings())
@@ -214,7 +221,12 @@ class OwnerTest {
     BatchProgress end = awaited(batch.whenDone(SOON));
     assertThat(end.failed()).isPositive();
     assertThat(end.succeeded() + end.failed()).isEqualTo(3_000);
-    assertThat(echo.jobs(JobStatus.FAILED).findFirst().orElseThrow().info().orElseThrow().failure())
+    assertThat(echo.jobs(JobStatus.FAILED)
+            .findFirst()
+            .orElseThrow()
+            .info()
+            .orElseThrow()
+            .failure())
         .hasValueSatisfying(failure -> assertThat(failure).startsWith("SUPV08925"));
     assertThat(owner.operatorView().actions()).isEmpty();
   }

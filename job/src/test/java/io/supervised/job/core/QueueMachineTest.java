@@ -51,7 +51,8 @@ class QueueMachineTest {
   }
 
   private Answer submit(String id, String key, long start, int capacity) {
-    return queue.ask(new Request.Submit(Subject.job(id), valueOf(id), new Request.Place(2, key, start, 0), capacity));
+    return queue.ask(new Request.Submit(
+        Subject.job(id), valueOf(id), new Request.Place(2, key, start, 0), capacity));
   }
 
   private void submit(String... ids) {
@@ -68,9 +69,11 @@ class QueueMachineTest {
 
   @Test
   void keys_take_turns_and_a_job_of_a_higher_priority_goes_first() {
-    List.of("a1", "a2", "a3", "b1", "b2", "c1").forEach(id -> submit(id, id.substring(0, 1), 0, Limits.NONE));
+    List.of("a1", "a2", "a3", "b1", "b2", "c1")
+        .forEach(id -> submit(id, id.substring(0, 1), 0, Limits.NONE));
     SimulatedNode node = join(ONE_PER_NODE);
-    queue.ask(new Request.Submit(Subject.job("urgent"), valueOf(""), new Request.Place(0, "z", 0, 0), Limits.NONE));
+    queue.ask(new Request.Submit(
+        Subject.job("urgent"), valueOf(""), new Request.Place(0, "z", 0, 0), Limits.NONE));
     IntStream.range(0, 6).forEach(_ -> endFirst(node, Event.SUCCEEDED));
 
     assertThat(started).containsExactly("a1", "urgent", "b1", "c1", "a2", "b2", "a3");
@@ -80,7 +83,9 @@ class QueueMachineTest {
   void start_times_that_pass_during_an_outage_keep_their_order_ahead_of_a_new_job() {
     long start = queue.now + DAY;
     List<String> due = IntStream.range(0, 300).mapToObj(at -> "job" + at).toList();
-    IntStream.range(0, 300).map(at -> at ^ 2).forEach(at -> submit(due.get(at), "key", start + at / 2, Limits.NONE));
+    IntStream.range(0, 300)
+        .map(at -> at ^ 2)
+        .forEach(at -> submit(due.get(at), "key", start + at / 2, Limits.NONE));
     queue.now += 2 * DAY;
     queue.failOver();
     submit("new", "key", 0, Limits.NONE);
@@ -171,7 +176,9 @@ class QueueMachineTest {
     IntStream.range(0, 20).forEach(id -> submit("job" + id));
     for (int round = 0; round < 10; round++) {
       nodes.forEach(this::exchange);
-      nodes.stream().filter(node -> !node.running.isEmpty()).forEach(node -> endFirst(node, Event.RETRIED));
+      nodes.stream()
+          .filter(node -> !node.running.isEmpty())
+          .forEach(node -> endFirst(node, Event.RETRIED));
     }
 
     assertThat(started).hasSize(20);
@@ -195,7 +202,8 @@ class QueueMachineTest {
 
     assertThat(view("poison").failure()).startsWith("SUPV08921");
     assertThat(view("poison").failedAttempts()).isZero();
-    assertThat(Stream.of("long1", "long2").map(id -> view(id).status())).containsOnly(Status.WAITING);
+    assertThat(Stream.of("long1", "long2").map(id -> view(id).status()))
+        .containsOnly(Status.WAITING);
   }
 
   @Test
@@ -203,7 +211,10 @@ class QueueMachineTest {
     long unused = ((Answer.PageNumber) queue.ask(new Request.ReservePage())).page();
     long used = ((Answer.PageNumber) queue.ask(new Request.ReservePage())).page();
     LongFunction<Answer> submission = page -> queue.ask(new Request.Submit(
-        Subject.job("on" + page), Value.onPage(page), new Request.Place(0, "key", 0, 0), Limits.NONE));
+        Subject.job("on" + page),
+        Value.onPage(page),
+        new Request.Place(0, "key", 0, 0),
+        Limits.NONE));
     assertThat(submission.apply(used)).isEqualTo(Plain.CREATED);
     queue.now += DAY;
 

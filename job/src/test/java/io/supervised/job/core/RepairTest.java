@@ -41,14 +41,20 @@ class RepairTest {
       queue.ask(new Request.Open(Subject.batch("batch"), BATCH, Limits.NONE));
       for (int index = 0; index < JOBS; index++) {
         queue.now++;
-        queue.ask(new Request.Submit(job(index), valueOf("input".repeat(9)), new Request.Place(0, "key" + index % 5, 0, 0), Limits.NONE));
+        queue.ask(new Request.Submit(
+            job(index),
+            valueOf("input".repeat(9)),
+            new Request.Place(0, "key" + index % 5, 0, 0),
+            Limits.NONE));
       }
       work(JOBS / 2);
       IntStream.range(0, 20).forEach(_ -> queue.catchUp());
     }
 
     void work(int until) {
-      for (int idle = 0; ran.size() < until && idle < 5; idle = node.running.isEmpty() ? idle + 1 : 0) {
+      for (int idle = 0;
+          ran.size() < until && idle < 5;
+          idle = node.running.isEmpty() ? idle + 1 : 0) {
         queue.now++;
         List.copyOf(node.running).forEach(grant -> node.end(grant, Event.SUCCEEDED, 0, _ -> {}));
         node.replied(queue.exchange(node.exchange(0)), grant -> ran.add(grant.subject()));
@@ -81,12 +87,17 @@ class RepairTest {
       Map<Status, Long> found = IntStream.range(0, JOBS)
           .mapToObj(index -> run.queue.ask(new Request.Look(job(index), false)))
           .filter(Answer.JobView.class::isInstance)
-          .collect(Collectors.groupingBy(view -> ((Answer.JobView) view).status(), Collectors.counting()));
+          .collect(Collectors.groupingBy(
+              view -> ((Answer.JobView) view).status(), Collectors.counting()));
       assertThat(found.keySet()).as(page).isSubsetOf(Status.SUCCEEDED, Status.FAILED);
-      assertThat(condition.count(Status.WAITING) + condition.count(Status.RUNNING)).as(page).isZero();
+      assertThat(condition.count(Status.WAITING) + condition.count(Status.RUNNING))
+          .as(page)
+          .isZero();
       if (!page.startsWith("log/")) { // a slot has whole commits, as if they had never happened
         assertThat(run.ran).as(page).doesNotHaveDuplicates();
-        assertThat(condition.count(Status.SUCCEEDED) + condition.count(Status.FAILED)).as(page).isEqualTo(JOBS);
+        assertThat(condition.count(Status.SUCCEEDED) + condition.count(Status.FAILED))
+            .as(page)
+            .isEqualTo(JOBS);
       }
 
       run.queue.members.clear();
@@ -95,7 +106,10 @@ class RepairTest {
       run.queue.catchUp();
       run.queue.now += 32 * DAY;
       run.queue.catchUp();
-      assertThat(run.queue.rows.ascending("", "~", 10)).as(page).map(Rows.Row::key).containsExactly(Keys.HEADER);
+      assertThat(run.queue.rows.ascending("", "~", 10))
+          .as(page)
+          .map(Rows.Row::key)
+          .containsExactly(Keys.HEADER);
     }
   }
 }

@@ -49,7 +49,8 @@ public final class SimulatedOwner implements PageStore {
       }
       makeDurable();
     };
-    Host host = new Host(this, new PageCache((long) maxSize * maxSize / 512), work::add, durability, maxSize);
+    Host host = new Host(
+        this, new PageCache((long) maxSize * maxSize / 512), work::add, durability, maxSize);
     return new PagedRows(host, commits.getFirst().bytes(), now, lost);
   }
 
