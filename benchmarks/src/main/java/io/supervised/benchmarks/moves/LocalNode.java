@@ -34,23 +34,34 @@ final class LocalNode implements Node {
   LocalNode(String name, String cluster, Departures departures, Stalls stalls) {
     this.departures = departures;
     this.stalls = stalls;
-    RebalanceOptions usual = RebalanceOptions.defaults();
     supervisor = new ClusterSupervisor(
-        Configuration.defaults()
-            .in(new ClusterOptions(
-                cluster, new LocalDiscovery(PORT, 9), 256, false, Duration.ofSeconds(60)))
-            .with(new PlacementOptions(Set.of(), ELIGIBLE))
-            .with(new RebalanceOptions(
-                Integer.getInteger("concurrent", usual.maxConcurrent()),
-                usual.pause(),
-                usual.delay(),
-                usual.drainTimeout()))
-            .named(name),
+        configuration(cluster).named(name),
         List.of(bean()),
         Subscriptions.NONE,
         SupervisorListener.NONE,
         LocalNode.class.getClassLoader());
     supervisor.start();
+  }
+
+  private static Configuration configuration(String cluster) {
+    Configuration usual = Configuration.defaults();
+    RebalanceOptions moves = usual.rebalance();
+    return new Configuration(
+        new ClusterOptions(
+            cluster, new LocalDiscovery(PORT, 9), 256, false, Duration.ofSeconds(60)),
+        usual.ownership(),
+        usual.calls(),
+        new PlacementOptions(Set.of(), ELIGIBLE),
+        new RebalanceOptions(
+            Integer.getInteger("concurrent", moves.maxConcurrent()),
+            moves.pause(),
+            moves.delay(),
+            moves.drainTimeout()),
+        usual.supervision(),
+        usual.supervisors(),
+        usual.nodeName(),
+        usual.childStopTimeout(),
+        usual.admin());
   }
 
   private SupervisedBean bean() {
