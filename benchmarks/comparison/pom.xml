@@ -34,8 +34,10 @@
     <!-- the sizes of the rows of YCSB, lives, transfers and workflows -->
     <warm-up-scale>1</warm-up-scale>
     <seconds>10</seconds>
-    <!-- the sizes of the row "jobs" -->
-    <backlog>1000</backlog>
+    <!-- the sizes of the rows of jobs -->
+    <backlog>5000</backlog>
+    <submitters>128</submitters>
+    <kill>true</kill>
     <job-warm-up>20</job-warm-up>
     <job-seconds>10</job-seconds>
     <samples>40</samples>
@@ -146,6 +148,10 @@
       <artifactId>supervised-job</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jboss.narayana.jta</groupId>
+      <artifactId>narayana-jta</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
       <version>${db-scheduler.version}</version>
@@ -214,6 +220,8 @@
                     <argument>-Dwarm-up-scale=${warm-up-scale}</argument>
                     <argument>-Dseconds=${seconds}</argument>
                     <argument>-Dbacklog=${backlog}</argument>
+                    <argument>-Dsubmitters=${submitters}</argument>
+                    <argument>-Dkill=${kill}</argument>
                     <argument>-Djob-warm-up=${job-warm-up}</argument>
                     <argument>-Djob-seconds=${job-seconds}</argument>
                     <argument>-Dsamples=${samples}</argument>

@@ -97,7 +97,9 @@ public final class Comparison {
       new WorkflowRuns(
           "cluster-workflows", inProduction(Workload.Work.WORKFLOW, 3, DATABASE), 50_000),
       new SleepingRuns(DATABASE),
-      new QueuedJobs(DATABASE),
+      new QueuedJobs("jobs", Workload.Work.JOB, DATABASE),
+      new QueuedJobs("keyed-jobs", Workload.Work.KEYED_JOB, DATABASE),
+      new QueuedJobs("transactional-jobs", Workload.Work.TRANSACTIONAL_JOB, DATABASE),
       new Overload("overload", "cluster", DATABASE),
       new Overload("overloaded-entity", "entity", DATABASE),
       new StoredPages(DATABASE),

@@ -34,7 +34,10 @@ final class DbSchedulerContender extends PooledContender {
       CREATE INDEX IF NOT EXISTS silent_tasks ON scheduled_tasks (last_heartbeat);
       COMMIT""";
 
-  private final DataSource database = Workload.ofThisNode().pool(QueuedJobs.PEER_CONNECTIONS);
+  private final Workload workload = Workload.ofThisNode();
+  private final DataSource database = workload.pool(QueuedJobs.PEER_CONNECTIONS);
+  private final Transactions transactions = new Transactions(database);
+  private final boolean transactional = workload.work() == Workload.Work.TRANSACTIONAL_JOB;
   private final OneTimeTask<Long> task = Tasks.oneTime("logged", Long.class)
       .execute((instance, context) -> JobLog.run(instance.getData()));
   private final boolean tuned;
@@ -50,7 +53,8 @@ final class DbSchedulerContender extends PooledContender {
         Statement statement = connection.createStatement()) {
       statement.execute(TABLE);
     }
-    SchedulerBuilder builder = Scheduler.create(database, task)
+    SchedulerBuilder builder = Scheduler.create(
+            transactional ? transactions.localSource() : database, task)
         .schedulerName(new SchedulerName.Fixed("node-" + node))
         .threads(QueuedJobs.WORKERS);
     if (tuned) {
@@ -68,6 +72,14 @@ final class DbSchedulerContender extends PooledContender {
 
   @Override
   public void submit(long input) {
+    if (transactional) {
+      transactions.inLocal(() -> schedule(input));
+    } else {
+      schedule(input);
+    }
+  }
+
+  private void schedule(long input) {
     var _ = requireNonNull(scheduler)
         .scheduleIfNotExists(task.instance(UUID.randomUUID().toString(), input), Instant.now());
   }

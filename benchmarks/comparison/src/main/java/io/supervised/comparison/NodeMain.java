@@ -44,7 +44,7 @@ final class NodeMain {
   private NodeMain(Contender contender) {
     this.contender = contender;
     this.teller = new Teller(contender, requestThreads);
-    this.submitter = new Submitter(contender, requestThreads);
+    this.submitter = new Submitter(contender);
   }
 
   /** Joins as the node of this product and number in a cluster of that size. */

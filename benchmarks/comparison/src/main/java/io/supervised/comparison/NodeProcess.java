@@ -1,5 +1,6 @@
 package io.supervised.comparison;
 
+import io.supervised.comparison.row.QueuedJobs;
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
 import java.io.IOException;
@@ -29,6 +30,7 @@ public final class NodeProcess {
         .options(
             workload.options(),
             product.isSupervised() ? List.of() : PEER_OPTIONS,
+            "-Dsubmitters=" + QueuedJobs.submitters(workload.work()),
             "-Xms256m",
             workload.work().hasSmallHeap() ? "-Xmx256m" : "-Xmx1g",
             "-XX:+ExitOnOutOfMemoryError",

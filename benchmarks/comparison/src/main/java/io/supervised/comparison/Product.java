@@ -62,7 +62,7 @@ public enum Product {
   private static Contender supervised(Workload.Work work) {
     if (work.isWorkflow()) {
       return new SupervisedWorkflows();
-    } else if (work == Workload.Work.JOB) {
+    } else if (work.isJob()) {
       return new SupervisedJobs();
     } else if (work.isYcsb()) {
       return new SupervisedRecords();

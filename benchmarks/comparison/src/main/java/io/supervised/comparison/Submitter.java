@@ -1,21 +1,21 @@
 package io.supervised.comparison;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Submits empty jobs, each by itself, on the request threads of a node. */
+/** Submits empty jobs, each by itself, on threads of its own. */
 final class Submitter {
 
   private final Contender contender;
-  private final Executor requestThreads;
+  private final Executor threads = Executors.newFixedThreadPool(Integer.getInteger("submitters"));
   private final AtomicLong confirmed = new AtomicLong();
   private long requested;
   private volatile @Nullable RuntimeException failure;
 
-  Submitter(Contender contender, Executor requestThreads) {
+  Submitter(Contender contender) {
     this.contender = contender;
-    this.requestThreads = requestThreads;
   }
 
   /** Raises the number of submissions since the start of the node without waiting, and returns how many are confirmed. */
@@ -24,7 +24,7 @@ final class Submitter {
       throw new IllegalStateException("a submission has failed", failure);
     }
     for (; requested < total; requested++) {
-      requestThreads.execute(this::submit);
+      threads.execute(this::submit);
     }
     return confirmed.get();
   }

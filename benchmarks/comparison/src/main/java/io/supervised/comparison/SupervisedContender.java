@@ -157,7 +157,7 @@ final class SupervisedContender implements Contender {
         || WORKLOAD.work().isYcsb()
         || WORKLOAD.work().isLife()
         || WORKLOAD.work().isWorkflow()
-        || WORKLOAD.work() == Workload.Work.JOB
+        || WORKLOAD.work().isJob()
         || WORKLOAD.work() == Workload.Work.TRANSFER) {
       System.setProperty("supervised.call.deadline", "1m");
     }

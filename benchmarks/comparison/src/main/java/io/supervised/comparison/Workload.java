@@ -52,6 +52,10 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
     SLEEPING_WORKFLOW,
     /** A job in a queue. */
     JOB,
+    /** The same with 1 kB of input and one of 1,000 keys, whose jobs run one at a time. */
+    KEYED_JOB,
+    /** A job that is submitted in a transaction. */
+    TRANSACTIONAL_JOB,
     /** An entity with three indexed fields. */
     INDEXED_TICKET,
     /** Tickets of each {@code IndexedCalls.Kind}. */
@@ -69,6 +73,10 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
 
     boolean isWorkflow() {
       return this == WORKFLOW || this == SLEEPING_WORKFLOW;
+    }
+
+    boolean isJob() {
+      return this == JOB || this == KEYED_JOB || this == TRANSACTIONAL_JOB;
     }
 
     boolean hasSmallHeap() {

@@ -15,8 +15,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A job queue on three nodes with PostgreSQL: empty jobs per second, the delay of a start, and the recovery from a kill -9. */
-public record QueuedJobs(String database) implements Row {
+/**
+ * A job queue on three nodes with PostgreSQL: jobs per second, and for plain jobs also the delay of a start and the recovery from a
+ * kill -9.
+ */
+public record QueuedJobs(String name, Workload.Work work, String database) implements Row {
+
+  public static final int NODES = 3;
 
   /** The threads of each node that run jobs. */
   public static final int WORKERS = 10;
@@ -24,8 +29,12 @@ public record QueuedJobs(String database) implements Row {
   /** For each node, so that all stay below the 100 that PostgreSQL allows by default. */
   public static final int PEER_CONNECTIONS = 30;
 
-  private static final int NODES = 3;
-  private static final int BACKLOG = Integer.getInteger("backlog", 1_000);
+  private static final int SUBMITTERS = Integer.getInteger("submitters", 128);
+  private static final boolean KILL = Boolean.parseBoolean(System.getProperty("kill", "true"));
+
+  /** Lasts ten refills at 10,000 jobs per second. */
+  private static final int BACKLOG = Integer.getInteger("backlog", 5_000);
+
   private static final int WARM_UP_SECONDS = Integer.getInteger("job-warm-up", 20);
   private static final int SECONDS = Integer.getInteger("job-seconds", 10);
   private static final int SAMPLES = Integer.getInteger("samples", 40);
@@ -36,13 +45,21 @@ public record QueuedJobs(String database) implements Row {
   private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(50);
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
 
-  @Override
-  public String name() {
-    return "jobs";
+  /**
+   * The threads of each node that submit. Each waits for its commit, so the default allows 10,000 jobs per second at 38 ms for each. A
+   * transaction holds a connection, and some of those must remain for the queue.
+   */
+  public static int submitters(Workload.Work work) {
+    return work == Workload.Work.TRANSACTIONAL_JOB
+        ? Math.min(SUBMITTERS, PEER_CONNECTIONS - WORKERS)
+        : SUBMITTERS;
   }
 
   @Override
   public List<Product> products() {
+    if (work != Workload.Work.JOB) {
+      return List.of(Product.SUPERVISED, Product.TUNED_DB_SCHEDULER);
+    }
     return List.of(
         Product.SUPERVISED,
         Product.DB_SCHEDULER,
@@ -53,19 +70,31 @@ public record QueuedJobs(String database) implements Row {
 
   @Override
   public void measure(Product product, Figures figures) throws Exception {
-    Workload workload =
-        new Workload(Workload.Work.JOB, true, database, Workload.Setup.PARTITIONED_TLS);
+    // db-scheduler has no keys, so its plain rate is the measure.
+    boolean plain = work == Workload.Work.KEYED_JOB && !product.isSupervised();
+    Workload workload = new Workload(
+        plain ? Workload.Work.JOB : work, true, database, Workload.Setup.PARTITIONED_TLS);
     WorkloadCalls.createSchema(workload);
     try (Cluster cluster = new Cluster(product, NODES, workload)) {
       measureThroughput(cluster, figures);
-      int samples = submitSamples(cluster);
+      if (work == Workload.Work.JOB) {
+        drain(cluster);
+        measureStarts(cluster, figures);
+      }
+    }
+  }
+
+  private void measureStarts(Cluster cluster, Figures figures) throws Exception {
+    int samples = submitSamples(cluster);
+    if (KILL) {
       cluster.first().ask("submit-endless"); // it needs no poll of its own here
-      reportDelays(cluster, samples, figures);
+    }
+    reportDelays(cluster, samples, figures);
+    if (KILL) {
       measureRecovery(cluster, figures);
     }
   }
 
-  /** Leaves the queue empty. */
   private void measureThroughput(Cluster cluster, Figures figures) throws Exception {
     await("a job on each node", () -> {
       var _ = refill(cluster);
@@ -73,9 +102,12 @@ public record QueuedJobs(String database) implements Row {
     });
     var _ = load(cluster, "Warm-up", WARM_UP_SECONDS);
     figures.add(name() + ", empty jobs/s", load(cluster, "Measured", SECONDS));
+  }
+
+  private static void drain(Cluster cluster) throws Exception {
     long all = refill(cluster).started() + BACKLOG;
     await(all + " empty jobs", () -> {
-      cluster.first().ask("submit-up-to " + all); // reports a failed submission
+      var _ = submitUpTo(cluster, all); // reports a failed submission
       return cluster.sum("empty-jobs") >= all;
     });
   }
@@ -85,8 +117,17 @@ public record QueuedJobs(String database) implements Row {
   /** Replaces the jobs that have started, because a peer that finds no job sleeps until its next poll. */
   private static Progress refill(Cluster cluster) throws IOException {
     long started = cluster.sum("empty-jobs");
-    long submitted = cluster.first().number("submit-up-to " + (started + BACKLOG));
+    long submitted = submitUpTo(cluster, started + BACKLOG);
     return new Progress(started, Math.max(0, submitted - started));
+  }
+
+  /** Gives each node an equal share, and returns how many submissions are confirmed. */
+  private static long submitUpTo(Cluster cluster, long total) throws IOException {
+    long confirmed = 0;
+    for (int node = 0; node < NODES; node++) {
+      confirmed += cluster.node(node).number("submit-up-to " + (total + node) / NODES);
+    }
+    return confirmed;
   }
 
   /** Returns the jobs per second. The printed line shows whether that still rose, and whether the queue ran empty. */
