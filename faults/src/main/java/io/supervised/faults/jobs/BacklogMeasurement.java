@@ -2,9 +2,11 @@ package io.supervised.faults.jobs;
 
 import io.supervised.faults.CommandLine;
 import io.supervised.faults.ExitCode;
+import io.supervised.faults.Folders;
 import io.supervised.faults.app.AppCluster;
 import io.supervised.faults.app.AppNode;
 import io.supervised.faults.app.AppProcess;
+import io.supervised.job.Batch;
 import io.supervised.job.JobStatus;
 import io.supervised.job.Jobs;
 import io.supervised.launcher.DatabaseProcess;
@@ -13,51 +15,86 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a backlog of jobs on three nodes with PostgreSQL and default settings. Exits with 1 if a submission then takes more than twice as
- * long as with an empty queue, or if urgent jobs do not pass the backlog.
+ * Fills one queue on three nodes with ended and waiting jobs. Exits with 1 if it then has less than half its throughput, if a failover of
+ * its owner takes more than 5 s beyond the lease, or if the cancellation of a batch takes more than 5 s.
  */
 public final class BacklogMeasurement {
 
   private static final String HELP = """
-      --jobs=200000    that wait; a tenth as many run before, as a warm-up
-      --samples=1000   timed submissions, with the empty queue and with the backlog
-      --work=2000      milliseconds for which each job of the backlog runs
-      --heap=256       of each node, in MB
-      --port=27440     of the data grid; the database has the ninth after it
+      --jobs=1000000      that have ended, and as many that wait
+      --store=postgresql  in the production set-up, or directories
+      --batch=100000      jobs of a batch; 0 for none
+      --warm-up=45        seconds; its jobs count among the ended ones
+      --seconds=15        of each measurement of the throughput
+      --lease=3000        milliseconds
+      --heap=256          of each node, in MB
+      --port=27440        of the data grid; the database has the ninth after it
       --results=target/backlog
       System properties supervised.* apply to all nodes, and app.jvm adds JVM options.""";
 
   private static final int NODES = 3;
-  private static final int PORTION = 10_000;
-  private static final int URGENT_JOBS = 9;
-  private static final double MAX_RATIO = 2;
+  private static final double LIMIT_SECONDS = 5;
+  private static final Duration BETWEEN_REFILLS = Duration.ofMillis(50);
+  private static final double SECONDS_BETWEEN_LINES = 10;
 
-  /** Makes up for the jobs that start while the backlog is counted. */
-  private static final int SURPLUS = 100;
+  /** Keeps the workers of an empty queue busy between two refills. */
+  private static final int SUPPLY = 5_000;
 
   private final long begun = System.nanoTime();
   private final List<AppProcess> nodes = new ArrayList<>();
   private final int jobs;
-  private final int samples;
-  private final Duration work;
+  private final boolean inDatabase;
+  private final int batch;
+  private final int warmUp;
+  private final int seconds;
+  private final int lease;
   private final int heap;
   private final int port;
   private final Path folder;
+  private long requested;
+  private boolean passed = true;
+
+  /** The single jobs of all nodes, at a time in seconds. */
+  private record Progress(double time, long submitted, long started) {
+
+    Progress since(Progress earlier) {
+      return new Progress(
+          time - earlier.time, submitted - earlier.submitted, started - earlier.started);
+    }
+
+    /** A job counts only with its submission, because a backlog lets the starts run ahead. */
+    double rate() {
+      return (double) Math.min(submitted, started) / time;
+    }
+
+    String rates() {
+      return "%d submissions and %d starts per second"
+          .formatted(Math.round((double) submitted / time), Math.round((double) started / time));
+    }
+  }
 
   private BacklogMeasurement(String[] arguments) throws IOException {
-    CommandLine options =
-        new CommandLine(arguments, Set.of("jobs", "samples", "work", "heap", "port", "results"));
-    jobs = options.number("jobs", 200_000, 1_000);
-    samples = options.number("samples", 1_000, NODES);
-    work = Duration.ofMillis(options.number("work", 2_000, 1_000));
+    CommandLine options = new CommandLine(
+        arguments,
+        Set.of("jobs", "store", "batch", "warm-up", "seconds", "lease", "heap", "port", "results"));
+    jobs = options.number("jobs", 1_000_000, SUPPLY);
+    inDatabase = options.choice("store", "postgresql", "directories").equals("postgresql");
+    batch = options.number("batch", Batch.MAX_SIZE, 0);
+    warmUp = options.number("warm-up", 45, 0);
+    seconds = options.number("seconds", 15, 1);
+    lease = options.number("lease", 3_000, 500);
     heap = options.number("heap", 256, 64);
     port = options.number("port", 27_440, 1024);
     folder = Files.createTempDirectory(
@@ -71,148 +108,209 @@ public final class BacklogMeasurement {
 
   private boolean run() throws IOException, InterruptedException {
     print("logs in " + folder);
-    try (DatabaseProcess database =
-            DatabaseProcess.postgresql(port + 9, folder.resolve("postgresql.log"));
+    try (DatabaseProcess database = inDatabase
+            ? DatabaseProcess.postgresql(port + 9, folder.resolve("postgresql.log"))
+            : null;
         AppCluster cluster = new AppCluster(
             folder, heap, settings(database), Jobs.class, Export.class, ExportCommands.class)) {
       cluster.keepJvmDefaults();
       for (int node = 1; node <= NODES; node++) {
         nodes.add(cluster.start(
-            "n" + node, Map.of("supervised.transport.bind-address", "127.0.0." + node)));
+            "n" + node,
+            inDatabase
+                ? Map.of("supervised.transport.bind-address", "127.0.0." + node)
+                : Map.of(
+                    "supervised.store.path", folder.resolve("stores/n" + node).toString())));
       }
       AppCluster.awaitBalanced(nodes);
-      return measure();
+      measure();
+    } finally {
+      Folders.remove(folder.resolve("stores"));
     }
-  }
-
-  private Map<String, String> settings(DatabaseProcess database) {
-    return Map.ofEntries(
-        Map.entry(AppNode.JDBC_URL, database.url()),
-        Map.entry("supervised.data-source", AppNode.DATA_SOURCE),
-        Map.entry("supervised.cluster.name", "backlog"),
-        Map.entry("supervised.transport.port", Integer.toString(port)),
-        Map.entry("supervised.transport.secret", UUID.randomUUID().toString()));
-  }
-
-  private boolean measure() throws InterruptedException {
-    submit("warm-up", jobs / 10, Duration.ZERO);
-    AppCluster.await(
-        "an empty queue", () -> count(JobStatus.WAITING) + count(JobStatus.RUNNING) == 0);
-    var _ = medianSubmission(Duration.ZERO); // warms up the path of a single client
-    double empty = medianSubmission(Duration.ZERO);
-    print(String.format(
-        Locale.ROOT, "empty queue: a submission takes %.2f ms (median); %s", empty, heaps()));
-
-    double rate = submit("backlog", jobs, work);
-    for (long waiting = count(JobStatus.WAITING);
-        waiting < jobs;
-        waiting = count(JobStatus.WAITING)) {
-      submit("replacements", jobs - waiting + SURPLUS, work);
-    }
-    print(String.format(
-        Locale.ROOT,
-        "%d jobs wait, submitted at %.0f per second by %d clients; %s",
-        count(JobStatus.WAITING),
-        rate,
-        NODES * ExportCommands.CLIENTS,
-        heaps()));
-
-    boolean urgentJobsPass = timeUrgentJobs();
-    double full = medianSubmission(work);
-    print(String.format(
-        Locale.ROOT,
-        "backlog: a submission takes %.2f ms (median), %.2f times as long; %s",
-        full,
-        full / empty,
-        heaps()));
-    print("submissions that failed and were repeated, by node: " + askAll("failures"));
-    boolean passed = urgentJobsPass && full <= MAX_RATIO * empty;
     print(passed ? "PASSED" : "FAILED");
     return passed;
   }
 
-  /** Submits at least this many jobs through all nodes, and returns the number per second. */
-  private double submit(String phase, long count, Duration length) throws InterruptedException {
-    long first = System.nanoTime();
-    long submitted = 0;
-    while (submitted < count) {
-      long share = (Math.min(PORTION, count - submitted) + NODES - 1) / NODES;
-      long start = System.nanoTime();
-      askAll("submit", share, length);
-      submitted += share * NODES;
-      print(String.format(
-          Locale.ROOT,
-          "%s: %d of %d, %.0f per second",
-          phase,
-          submitted,
-          count,
-          share * NODES / secondsSince(start)));
+  private Map<String, String> settings(@Nullable DatabaseProcess database) {
+    Map<String, String> settings = new HashMap<>(Map.of(
+        "supervised.cluster.name",
+        "backlog",
+        "supervised.transport.port",
+        Integer.toString(port),
+        "supervised.lease.duration",
+        lease + "ms"));
+    if (database != null) {
+      settings.put(AppNode.JDBC_URL, database.url());
+      settings.put("supervised.data-source", AppNode.DATA_SOURCE);
+      settings.put("supervised.transport.secret", UUID.randomUUID().toString());
     }
-    return submitted / secondsSince(first);
+    return settings;
   }
 
-  /** In milliseconds. The nodes take turns, so that there is one submission at a time. */
-  private double medianSubmission(Duration length) throws InterruptedException {
-    List<String> replies = new ArrayList<>();
-    for (AppProcess node : nodes) {
-      replies.add(node.ask("time", samples / NODES, length));
-    }
-    List<Double> times = sortedMillis(replies);
-    return times.get(times.size() / 2);
-  }
-
-  /** Returns whether most of the backlog still waits after them. */
-  private boolean timeUrgentJobs() throws InterruptedException {
-    List<String> replies = new ArrayList<>();
-    for (int job = 0; job < URGENT_JOBS; job++) {
-      replies.add(nodes.get(job % NODES).ask("urgent"));
-    }
-    List<Double> times = sortedMillis(replies);
-    long waiting = count(JobStatus.WAITING);
+  private void measure() throws InterruptedException {
+    var _ = sustain("warm-up", SUPPLY, warmUp);
+    Progress empty = sustain("empty queue", SUPPLY, seconds);
     print(String.format(
-        Locale.ROOT,
-        "an urgent job starts after %.0f ms (median of %d), at most %.0f ms, including its wait for one of"
-            + " %d running jobs of %d ms; %d jobs still wait",
-        times.get(URGENT_JOBS / 2),
-        URGENT_JOBS,
-        times.get(URGENT_JOBS - 1),
-        Export.CONCURRENCY,
-        work.toMillis(),
-        waiting));
-    return waiting > jobs / 2;
+        Locale.ROOT, "empty queue: %.0f jobs per second (%s)", empty.rate(), empty.rates()));
+    if (batch > 0) {
+      var _ = load("draining", _ -> 0, now -> now.started() >= requested);
+      measureBatches(empty.rate());
+    }
+
+    long ended = load("ended jobs", started -> started + SUPPLY, now -> now.started() >= jobs)
+        .started();
+    askFirst("pause");
+    long all = Math.max(ended, sum("starts")) + jobs;
+    var _ = load("waiting jobs", _ -> all, now -> now.submitted() >= all);
+    printSize();
+
+    askFirst("resume");
+    Progress full = sustain("full queue", jobs, seconds);
+    judge(
+        full.rate() >= empty.rate() / 2,
+        String.format(
+            Locale.ROOT,
+            "full queue: %.0f jobs per second (%s), %.2f of the empty queue",
+            full.rate(),
+            full.rates(),
+            full.rate() / empty.rate()));
+    printSize();
+    print("requests that failed and were repeated, by node: " + askAll("failures"));
+    measureFailover();
   }
 
-  private static List<Double> sortedMillis(List<String> linesOfNanos) {
-    return linesOfNanos.stream()
-        .flatMap(line -> Stream.of(line.split(" ", -1)))
-        .map(nanos -> Long.parseLong(nanos) / 1e6)
-        .sorted()
-        .toList();
+  private void measureBatches(double singleRate) throws InterruptedException {
+    String[] run = askFirst("batch", batch).split(" ", -1);
+    double rate = batch * 1e9 / (double) Long.parseLong(run[0]);
+    judge(
+        Integer.parseInt(run[1]) == batch,
+        String.format(
+            Locale.ROOT,
+            "batch of %d: %.0f jobs per second, %.2f of single jobs; %s succeeded",
+            batch,
+            rate,
+            rate / singleRate,
+            run[1]));
+    String[] cancellation = askFirst("cancel", batch).split(" ", -1);
+    double taken = (double) Long.parseLong(cancellation[0]) / 1e9;
+    judge(
+        taken <= LIMIT_SECONDS,
+        String.format(
+            Locale.ROOT,
+            "batch of %d: %.2f s from cancel to whenDone; %s cancelled",
+            batch,
+            taken,
+            cancellation[1]));
   }
 
-  private long count(JobStatus status) throws InterruptedException {
-    return Long.parseLong(nodes.get(0).ask("count", status));
+  /** The jobs that were granted ahead still start after the kill, so the start that counts is the one after the longest gap. */
+  private void measureFailover() throws InterruptedException {
+    String name = askFirst("owner");
+    AppProcess owner =
+        nodes.stream().filter(node -> node.name().equals(name)).findAny().orElseThrow();
+    nodes.remove(owner);
+    awaitStarts();
+    var _ = askAll("gap");
+    long killed = System.currentTimeMillis();
+    owner.kill();
+    askFirst("count", JobStatus.WAITING); // only the next owner can answer
+    awaitStarts();
+    double taken = (double) (Collections.min(askAll("gap")) - killed) / 1e3;
+    judge(
+        taken <= lease / 1e3 + LIMIT_SECONDS,
+        String.format(
+            Locale.ROOT,
+            "failover: %.2f s from kill -9 of %s to the next start, with a lease of %.1f s",
+            taken,
+            name,
+            lease / 1e3));
+    printSize();
   }
 
-  private String heaps() throws InterruptedException {
-    return "live heaps in MB: "
-        + askAll("node.heap").stream().map(bytes -> Long.parseLong(bytes) >> 20).toList();
+  /** Submits further jobs, because a small backlog may have run out, and waits for a start on each node. */
+  private void awaitStarts() throws InterruptedException {
+    List<Long> before = askAll("starts");
+    requested += NODES * SUPPLY;
+    var _ = askAll("submit-up-to", requested / NODES);
+    for (int number = 0; number < nodes.size(); number++) {
+      AppProcess node = nodes.get(number);
+      long starts = before.get(number);
+      AppCluster.await(
+          "a start on " + node.name(), () -> Long.parseLong(node.ask("starts")) > starts);
+    }
   }
 
-  private List<String> askAll(Object... words) throws InterruptedException {
+  /** Replaces the jobs that start for some seconds, and returns the progress in that time. */
+  private Progress sustain(String phase, int waiting, int length) throws InterruptedException {
+    Progress first = refill(started -> started + waiting);
+    return load(phase, started -> started + waiting, now -> now.since(first).time() >= length)
+        .since(first);
+  }
+
+  /** The target maps the number of starts to that of the submissions which are due. */
+  private Progress load(String phase, LongUnaryOperator target, Predicate<Progress> done)
+      throws InterruptedException {
+    Progress now = refill(target);
+    Progress printed = now;
+    while (!done.test(now)) {
+      Thread.sleep(BETWEEN_REFILLS);
+      now = refill(target);
+      if (now.since(printed).time() >= SECONDS_BETWEEN_LINES) {
+        print("  %s: %d submitted, %d started; %s"
+            .formatted(phase, now.submitted(), now.started(), now.since(printed).rates()));
+        printed = now;
+      }
+    }
+    return now;
+  }
+
+  /** Asks for no more than a supply at a time, so that requests that wait for a client do not fill the heap. */
+  private Progress refill(LongUnaryOperator target) throws InterruptedException {
+    long started = sum("starts");
+    long submitted = sum("submit-up-to", requested / NODES);
+    long due = Math.min(target.applyAsLong(started), submitted + 2 * SUPPLY);
+    requested = Math.max(requested, Math.ceilDiv(due, NODES) * NODES);
+    var _ = askAll("submit-up-to", requested / NODES);
+    return new Progress(elapsed(), submitted, started);
+  }
+
+  private void printSize() throws InterruptedException {
+    print("%s jobs wait and %s have succeeded; live heaps in MB: %s of %s, with the owner on %s"
+        .formatted(
+            askFirst("count", JobStatus.WAITING),
+            askFirst("count", JobStatus.SUCCEEDED),
+            askAll("node.heap").stream().map(bytes -> bytes >> 20).toList(),
+            nodes.stream().map(AppProcess::name).toList(),
+            askFirst("owner")));
+  }
+
+  private String askFirst(Object... words) throws InterruptedException {
+    return nodes.getFirst().ask(words);
+  }
+
+  private List<Long> askAll(Object... words) throws InterruptedException {
     nodes.forEach(node -> node.send(words));
-    List<String> replies = new ArrayList<>();
+    List<Long> replies = new ArrayList<>();
     for (AppProcess node : nodes) {
-      replies.add(node.reply());
+      replies.add(Long.valueOf(node.reply()));
     }
     return replies;
   }
 
-  private static double secondsSince(long nanos) {
-    return (System.nanoTime() - nanos) / 1e9;
+  private long sum(Object... words) throws InterruptedException {
+    return askAll(words).stream().mapToLong(Long::longValue).sum();
+  }
+
+  private void judge(boolean met, String figure) {
+    passed &= met;
+    print(met ? figure : figure + ": MISSED");
+  }
+
+  private double elapsed() {
+    return (double) (System.nanoTime() - begun) / 1e9;
   }
 
   private void print(String text) {
-    System.out.printf(Locale.ROOT, "%7.1f s  %s%n", secondsSince(begun), text);
+    System.out.printf(Locale.ROOT, "%7.1f s  %s%n", elapsed(), text);
   }
 }
