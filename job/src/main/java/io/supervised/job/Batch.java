@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>It is a supported value, as a {@link Job} is. A copy retains the options of its queue, but they do not count for equality.
  *
  * <p>A batch and all its jobs are retained for 24 hours after the last one has ended, and for 30 days more if one has failed.
- * The jobs start in the order of their inputs, unless a JTA transaction submits them. In a JTA transaction, a unit of work or the call of an entity, its commands commit as a {@linkplain WorkQueue#submit submission} does.
+ * The jobs join the queue in the order of their inputs, unless a JTA transaction submits them.
+ *
+ * <p>In a JTA transaction, a unit of work or the call of an entity, its commands commit as a
+ * {@linkplain WorkQueue#submit submission} does.
  *
  * @param <I> the input of a job
  * @param <R> its result
@@ -67,7 +70,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   /**
    * Submits one job for each input, unless it exists. A JTA transaction, a unit of work and the call of an entity submit all or
    * none; the latter as many as its outbox holds. Anywhere else, a failure can leave a part submitted. Repeat the call then, or
-   * {@link #cancel} the batch.
+   * {@link #cancel} the batch. Until then, the missing jobs count towards the capacity.
    *
    * @param inputs at most {@value #MAX_SIZE}, each as for {@link WorkQueue#submit}; none is submitted if one is refused
    * @return this batch
@@ -93,7 +96,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   }
 
   /**
-   * {@return the committed numbers of jobs}
+   * {@return the committed numbers of jobs} They change together with the jobs, except during a {@link #cancel}.
    *
    * @throws JobNotActiveException if the batch does not exist
    */

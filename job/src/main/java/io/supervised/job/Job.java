@@ -28,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  * input. Two references are equal if they have the same queue and id. On a node that lacks the handler, each method that
  * reaches the job throws {@link IllegalStateException}.
  *
- * <p>A job is retained for 24 hours after its end, and a failed one for 30 days more. Its id can then be used again. In a JTA transaction, a unit of work or the call of an entity, {@link #cancel}, {@link #retry} and {@link #whenEnded}
- * commit as a {@linkplain WorkQueue#submit submission} does.
+ * <p>A job is retained for 24 hours after its end, and a failed one for 30 days more. Its id can then be used again.
+ *
+ * <p>In a JTA transaction, a unit of work or the call of an entity, {@link #cancel}, {@link #retry} and {@link #whenEnded}
+ * commit as a {@linkplain WorkQueue#submit submission} does. A unit does not check at its commit whether a job that it has read
+ * has changed.
  *
  * @param <R> the result
  */
@@ -135,7 +138,8 @@ public final class Job<R extends @Nullable Object> {
   }
 
   /**
-   * Lets a failed or cancelled job wait again, with all its attempts, and with a start time that has not come. It has no effect on any other job.
+   * Lets a failed or cancelled job wait again, with all its attempts. It keeps a start time that has not come. It has no
+   * effect on any other job.
    *
    * @throws JobNotActiveException as for {@link #cancel}
    */
@@ -149,7 +153,8 @@ public final class Job<R extends @Nullable Object> {
    *
    * @param callback ignored if an equal one waits. It is dropped if its receiver has been deleted or has expired since this
    *     call, unless it goes to a {@link io.supervised.Creates} method. It creates an entity that does not exist yet.
-   * @throws JobNotActiveException if the job does not exist. From an entity outside a unit, the message is parked instead.
+   * @throws JobNotActiveException if the job does not exist. From an entity outside a unit, the request is parked at
+   *     an inbox of the queue instead.
    */
   public void whenEnded(Callback callback) {
     queue().send(subject, callback);

@@ -50,12 +50,16 @@ public @interface JobQueue {
    */
   int perNode() default 0;
 
-  /** {@return the number of jobs with one {@linkplain WorkQueue#forKey key} that may run at once in the cluster, at least 1} */
+  /**
+   * {@return the number of jobs with one {@linkplain WorkQueue#forKey key} that may run at once in the cluster, at least 1}
+   * With 1, the jobs of one key and priority start in the order of their arrival.
+   */
   int perKey() default UNLIMITED;
 
   /**
    * {@return the most attempts that may begin in the cluster within any period} The period is a duration or a unit, which may be
-   * a word: {@code 20/10s}, {@code 5/sec}, {@code 100/min}, {@code 1000 per hour} or {@code 1000/day}. Default: no limit.
+   * a word: {@code 20/10s}, {@code 5/sec}, {@code 100/min}, {@code 1000 per hour} or {@code 1000/day}. It limits the real
+   * starts of the handler, however long a job takes to reach its node. Default: no limit.
    */
   String rate() default "";
 
@@ -75,8 +79,9 @@ public @interface JobQueue {
   String maxBackoff() default "1h";
 
   /**
-   * {@return the number of waiting and scheduled jobs at which the queue refuses further ones, at least 1} Only committed
-   * jobs count, so retries, concurrent submissions, and those of one unit of work or one call of an entity can exceed it.
+   * {@return the number of waiting and scheduled jobs at which the queue refuses further ones, at least 1} It is exact
+   * for concurrent submissions. A JTA transaction, a unit of work and the call of an entity check it, but reserve no room, so
+   * they can exceed it, as can retries.
    */
   int capacity() default UNLIMITED;
 }

@@ -49,8 +49,8 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * that joins the transaction.
    *
    * <p>In a unit of work or in the call of an entity, the job commits with that unit or call. From an entity outside a unit,
-   * it travels as a reliable message, and so exists shortly after the call. Anywhere else, this method returns once the job is
-   * replicated.
+   * it travels as a reliable message, and so exists shortly after the call. Anywhere else, this method returns once the queue
+   * has committed the job.
    *
    * @param id 1 to {@value #MAX_ID_LENGTH} characters
    * @param input copied now; may be null
@@ -88,7 +88,8 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   }
 
   /**
-   * {@return this queue with another priority for its submissions}
+   * {@return this queue with another priority for its submissions} Jobs that a node has got ahead of time, because its
+   * handler is fast, can delay one of a higher priority by 100 ms.
    *
    * @param priority not null
    */
@@ -155,7 +156,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   }
 
   /**
-   * {@return the number of jobs with a status}
+   * {@return the number of jobs with a status} Its cost does not depend on that number.
    *
    * @param status not null
    */
@@ -172,12 +173,20 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
     return queue.jobs(status).map(job -> new Job<R>(queue, job));
   }
 
-  /** Starts no further job until {@link #resume}, also after a restart. Running jobs continue, and submissions are accepted. */
+  /**
+   * Starts no further job until {@link #resume}, also after a restart. Running jobs continue, and submissions are accepted.
+   *
+   * @throws IllegalStateException in a unit of work, whose rollback would not undo it
+   */
   public void pause() {
     queue.pause(true);
   }
 
-  /** Ends a {@link #pause}. */
+  /**
+   * Ends a {@link #pause}.
+   *
+   * @throws IllegalStateException in a unit of work
+   */
   public void resume() {
     queue.pause(false);
   }
