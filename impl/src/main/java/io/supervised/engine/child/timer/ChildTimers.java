@@ -338,6 +338,7 @@ public final class ChildTimers {
     private long dueNanos;
     private boolean waiting; // for its time, and not yet for its turn
     private volatile boolean queued; // for its turn
+    private volatile boolean hasRun;
     private boolean cancelled;
 
     TimerEntry(Work work, @Nullable Duration period, Source source) {
@@ -427,8 +428,9 @@ public final class ChildTimers {
       }
     }
 
+    /** After a run, the entry may still show the time that the run is about to settle. */
     private CompletionStage<Boolean> recordDueTime() {
-      return owed == null || owed.due().isPresent()
+      return owed == null || (!hasRun && owed.due().isPresent())
           ? CompletableFuture.completedStage(true)
           : owed.record(jobs.clock.instant().plus(remaining()));
     }
@@ -492,6 +494,7 @@ public final class ChildTimers {
         leaveToSuccessor();
         return;
       } else if (owed != null) {
+        hasRun = true;
         owed.settle();
       }
       boolean isOver = runner().execute(work, instance);

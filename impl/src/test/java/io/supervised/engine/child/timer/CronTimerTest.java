@@ -147,6 +147,27 @@ class CronTimerTest {
     }
   }
 
+  /** The ticks of the fixture never change, like those of a segment whose thread lags. */
+  @Test
+  void a_passivation_right_after_a_recorded_run_records_the_next_one() {
+    SupervisedBean bean = BeanBuilder.from(SupervisedBean.of(
+            "bean", CronBean.class, InstanceFactory.of(() -> new CronBean(runs, time))))
+        .withSchedules(
+            List.of(new TimedMethod(method(), Duration.ofHours(1), Duration.ofHours(1))), List.of())
+        .build();
+    try (ChildFixture fixture = new ChildFixture(bean, Map.of("tick#due", time.instant()), time)) {
+      fixture.start();
+      await().atMost(SOON).until(time::hasPendingTasks);
+      advance(ONE_MINUTE, fixture);
+      assertThat(runs).hasSize(1);
+
+      assertThat(fixture.running().timers().recordDueTimes())
+          .succeedsWithin(SOON)
+          .isEqualTo(true);
+      assertThat(fixture.recordedTicks.getLast()).isAfter(time.instant());
+    }
+  }
+
   @Test
   void ticks_run_by_a_node_with_a_fast_clock_are_not_repeated() {
     try (ChildFixture fixture = started(OFTEN, Missed.SKIP, lastRun(Duration.ofHours(1)))) {
