@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildState;
+import io.supervised.Durability;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Restart;
 import io.supervised.Supervisor;
@@ -208,8 +209,10 @@ class BackupTest {
               .with(new AdminOptions(
                   TestPorts.draw(), "127.0.0.1", Optional.of(BackupCluster.TOKEN), false))
               .named("a"),
-          new SupervisedBean(
-              "booking", Booking.class, 1, false, false, InstanceFactory.of(Booking::new)));
+          BackupCluster.kept(
+              new SupervisedBean(
+                  "booking", Booking.class, 1, false, false, InstanceFactory.of(Booking::new)),
+              Durability.EACH_CALL));
 
       assertThat(command(node, 0, "backup", file, "--overwrite")).contains("SUPV01483", "booking");
       assertThat(command(node, 0, "restore", file)).contains("SUPV01484", "booking");

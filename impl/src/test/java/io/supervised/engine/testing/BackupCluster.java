@@ -109,7 +109,7 @@ public final class BackupCluster implements AutoCloseable {
             Durability.HANDOFF));
   }
 
-  private static SupervisedBean kept(SupervisedBean bean, Durability durability) {
+  public static SupervisedBean kept(SupervisedBean bean, Durability durability) {
     return BeanBuilder.from(bean)
         .withState(StateRules.of(bean.type(), durability, Duration.ofHours(1), 0, List.of())
             .orElseThrow())
