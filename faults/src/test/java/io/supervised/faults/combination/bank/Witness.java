@@ -16,5 +16,8 @@ public interface Witness {
   /** That attempt has got all its accounts. */
   void admitted(Transfer transfer);
 
+  /** The unit was aborted. If its caller repeats the request, that is another unit, with an age of its own. */
+  void aborted(Transfer transfer);
+
   void violated(String invariant);
 }

@@ -76,6 +76,8 @@ public final class PassedEntities implements Feature {
     client.transfer(
         Transfer.Kind.UNIT,
         (bank, transfer) -> assertThat(WaitingUnits.untilNotAborted(
+                bank,
+                transfer,
                 () -> bank.entities(Broker.class).get(id).arrange(transfer.key(), transfer)))
             .as("the notes of %s at broker/%s", transfer.key(), id)
             .isOne());

@@ -45,11 +45,12 @@ public final class WaitingUnits implements Feature {
   }
 
   /** Repeats a request with new arguments after a deadlock or a lost participant. A refusal needs a disturbance. */
-  static <T> T untilNotAborted(Supplier<T> request) {
+  static <T> T untilNotAborted(Bank bank, Transfer transfer, Supplier<T> request) {
     while (true) {
       try {
         return request.get();
       } catch (UnitAbortedException aborted) {
+        bank.witness().aborted(transfer);
         if (aborted.getCause() instanceof NotExecutedException refusal) {
           throw refusal;
         }
@@ -67,7 +68,7 @@ public final class WaitingUnits implements Feature {
     boolean drains = client.random().nextBoolean();
     client.transfer(
         Transfer.Kind.UNIT,
-        (bank, transfer) -> untilNotAborted(() -> {
+        (bank, transfer) -> untilNotAborted(bank, transfer, () -> {
           if (drains) {
             bank.bean(Cashier.class).drain(new ArrayDeque<>(List.of(transfer)));
           } else {

@@ -76,6 +76,12 @@ final class Fairness implements Witness {
   }
 
   @Override
+  public synchronized void aborted(Transfer transfer) {
+    history.note("the unit of " + transfer.key() + " is aborted");
+    contests.remove(transfer.number());
+  }
+
+  @Override
   public void violated(String invariant) {
     history.violated(new AssertionError(invariant));
   }
