@@ -25,6 +25,7 @@ import io.supervised.faults.combination.feature.CreatingUnits;
 import io.supervised.faults.combination.feature.DurableEvents;
 import io.supervised.faults.combination.feature.Expiry;
 import io.supervised.faults.combination.feature.GrowingBatches;
+import io.supervised.faults.combination.feature.IdleTimers;
 import io.supervised.faults.combination.feature.InitialValues;
 import io.supervised.faults.combination.feature.Jobs;
 import io.supervised.faults.combination.feature.KeyLimits;
@@ -44,6 +45,7 @@ import io.supervised.faults.combination.feature.Reads;
 import io.supervised.faults.combination.feature.Refunds;
 import io.supervised.faults.combination.feature.Registrations;
 import io.supervised.faults.combination.feature.RetriedUnits;
+import io.supervised.faults.combination.feature.Roles;
 import io.supervised.faults.combination.feature.Rollbacks;
 import io.supervised.faults.combination.feature.Rows;
 import io.supervised.faults.combination.feature.SelfDeletions;
@@ -95,6 +97,7 @@ final class Catalog {
         new DurableEvents(),
         new Expiry(),
         new GrowingBatches(),
+        new IdleTimers(),
         new InitialValues(),
         new KeyedBeanUnits(),
         new Jobs(),
@@ -114,6 +117,7 @@ final class Catalog {
         new Refunds(),
         new Registrations(),
         new RetriedUnits(),
+        new Roles(),
         new Rollbacks(),
         new Rows(),
         new SelfDeletions(),

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class Bank {
   public static final String BRANCH = "north";
+  public static final String MANAGER = "manager";
 
   /**
    * What the test deploys on a node.

@@ -3,6 +3,7 @@ package io.supervised.faults.combination.run;
 import static io.supervised.faults.combination.run.Timing.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.CallerIdentity;
 import io.supervised.Entities;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
@@ -13,6 +14,7 @@ import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.faults.combination.bank.Bank;
 import io.supervised.spi.RequiredBeans;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,9 +54,15 @@ final class Leftovers {
   void assertNone(Plan plan, Cluster cluster) {
     Server server = cluster.servers().get(0);
     terminateWorkers(cluster);
-    deployedBeans(cluster)
-        .filter(bean -> bean.isAnnotationPresent(SupervisedEntity.class))
-        .forEach(type -> deleteAll(server.bank().entities(type)));
+    server
+        .bank()
+        .bean(CallerIdentity.class)
+        .runAs(
+            "auditor",
+            Set.of(Bank.MANAGER),
+            () -> deployedBeans(cluster)
+                .filter(bean -> bean.isAnnotationPresent(SupervisedEntity.class))
+                .forEach(type -> deleteAll(server.bank().entities(type))));
     plan.features()
         .forEach(feature -> feature.children().forEach(server.supervisor()::terminateChild));
     patiently("an empty cluster").pollInterval(Duration.ofMillis(250)).untilAsserted(() -> {
