@@ -8,9 +8,11 @@ import io.supervised.Keep;
 import io.supervised.Removed;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +125,47 @@ class RenamedBeansTest {
       try (Application service = inMemory("service", Memo.class, Unused.class)) {
         assertThat(service.supervisor().nodes()).hasSize(2);
         assertThat(old.supervisor().entities(Account.class).get("ada").add(1)).isEqualTo(101);
+      }
+    }
+  }
+
+  private Application withEndpoint(Class<?>... beans) {
+    return Application.start(
+        port,
+        Map.of(
+            "supervised.admin.port",
+            Integer.toString(TestPorts.draw()),
+            "supervised.admin.token",
+            BackupCluster.TOKEN,
+            "supervised.segments",
+            "4"),
+        beans);
+  }
+
+  @Test
+  void a_backup_is_not_restored_into_a_release_that_has_renamed_its_bean() {
+    Path backup = store.resolve("bank.backup");
+    try (Application old = withEndpoint(Account.class, Unused.class)) {
+      old.supervisor().entities(Account.class).get("ada").add(100);
+      old.supervisor().entities(Unused.class).get("bob").add(1);
+      BackupCluster.command(old.supervisor(), 0, "backup", backup);
+    }
+
+    try (Application renamed = withEndpoint(BankAccount.class, Unused.class)) {
+      assertThat(BackupCluster.command(renamed.supervisor(), 1, "restore", backup))
+          .contains("SUPV01493", "@FormerNames(\"account\")", BankAccount.class.getName());
+      assertThat(renamed.supervisor().entities(Unused.class).count()).isZero();
+    }
+    try (Application declared = withEndpoint(Deposit.class, BankAccount.class, Unused.class)) {
+      BackupCluster.command(declared.supervisor(), 0, "restore", backup);
+      assertThat(declared.supervisor().entities(Deposit.class).get("ada").add(1))
+          .isEqualTo(101);
+    }
+    for (Class<?> other : List.of(Wallet.class, Memo.class)) {
+      try (Application removed = withEndpoint(other, Unused.class)) {
+        BackupCluster.command(removed.supervisor(), 0, "restore", backup);
+        assertThat(removed.supervisor().entities(Unused.class).get("bob").add(1))
+            .isEqualTo(2);
       }
     }
   }

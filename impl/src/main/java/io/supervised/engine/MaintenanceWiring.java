@@ -74,7 +74,8 @@ final class MaintenanceWiring {
         parts.hosting.registry,
         parts.hosting.names,
         parts.routing.registrars,
-        parts.routing.survey);
+        parts.routing.survey,
+        parts.hosting.segments.stateCodec());
   }
 
   private static LocalOperator localOperator(

@@ -56,7 +56,8 @@ record SteppedRestore(ClusterSupervisor node, Path backup, boolean replace) {
         real.registry(),
         real.names(),
         stepping,
-        real.survey()));
+        real.survey(),
+        real.codec()));
     try (InputStream in = Files.newInputStream(backup)) {
       return restore.restore(in, replace);
     } catch (IOException failed) {

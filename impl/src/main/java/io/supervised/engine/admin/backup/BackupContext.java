@@ -3,6 +3,7 @@ package io.supervised.engine.admin.backup;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.health.NodeSurvey;
@@ -45,7 +46,8 @@ public record BackupContext(
     ChildRegistry registry,
     ChildNames names,
     RegistrarClient registrars,
-    NodeSurvey survey) {
+    NodeSurvey survey,
+    Codec codec) {
 
   /** Outlasts a failover, and the shutdown of a child that is replaced. */
   static final Duration DEADLINE = Duration.ofMinutes(5);

@@ -81,6 +81,16 @@ public interface BackupLog extends BasicLogger {
           "The cluster is not empty: it has child '%s'. Restore into an empty cluster, or use --replace to overwrite the children that the backup contains")
   NotExecutedException notEmpty(String child);
 
+  @Message(id = 1493, value = "Nothing was restored, because a bean seems to have been renamed. %s")
+  NotExecutedException renamedBeans(String findings);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "The backup has states of the bean '%1$s', which no node has, and none of the similar %2$s. If the bean was renamed, deploy"
+              + " that class with @FormerNames(\"%1$s\"). If it was removed on purpose, add @Removed(beans = \"%1$s\") instead.")
+  String renamedBean(String lacking, String type);
+
   @Message(
       id = 1463,
       value =

@@ -56,7 +56,13 @@ public final class ClusterRestore {
       throw BackupLog.LOG.busy();
     }
     try (SpooledBackup backup = new SpooledBackup()) {
-      RestoreRun run = plan(backup.fill(upload, node.maxCallBytes(), this::checkSize), replace);
+      SavedBeans beans = new SavedBeans(node);
+      BackupSummary summary = backup.fill(upload, node.maxCallBytes(), child -> {
+        checkSize(child);
+        beans.add(child);
+      });
+      beans.refuseRenames();
+      RestoreRun run = plan(summary, replace);
       running = run;
       return run.apply(backup);
     } catch (IOException failed) {

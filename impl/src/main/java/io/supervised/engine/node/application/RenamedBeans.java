@@ -44,7 +44,7 @@ public record RenamedBeans(
     Collection<SupervisedBean> beans, RegistryLookup lookup, Codec codec, boolean stored) {
 
   /** At least half of the fields of both states must be common. */
-  private static final double RESEMBLANCE = 0.5;
+  public static final double RESEMBLANCE = 0.5;
 
   private record Example(String child, Snapshot state) {}
 
