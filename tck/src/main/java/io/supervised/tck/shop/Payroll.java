@@ -5,7 +5,6 @@ import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
-import io.supervised.TransactionalState;
 import io.supervised.UnitOfWork;
 import io.supervised.tck.application.unit.Savings;
 import jakarta.annotation.Resource;
@@ -15,8 +14,8 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
-/** Changes its state, inserts a row and credits the {@link Savings} with its own id, in one unit of work. */
-@TransactionalState
+/** Changes its state, inserts a row and credits the {@link Savings} with its own id, in one unit of work. Its
+ * persistence unit implies {@code @TransactionalState}. */
 @SupervisedEntity
 @SuppressWarnings("NullAway.Init") // the server sets them
 public class Payroll {

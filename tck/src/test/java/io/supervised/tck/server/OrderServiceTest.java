@@ -510,7 +510,11 @@ class OrderServiceTest {
   @Test
   @Order(24)
   @Shows(Check.SHOP_LOST_COMMIT)
-  void state_and_rows_agree_if_the_connection_is_lost_during_the_commit() {
+  void state_and_rows_agree_if_the_connection_is_lost_during_the_commit() throws IOException {
+    assertThat(nodeB.said().lines().filter(line -> line.contains("SUPV02804")))
+        .as("the beans whose @TransactionalState is implied")
+        .anyMatch(line -> line.contains("shop.Payroll"))
+        .noneMatch(line -> line.contains("shop.Ledger"));
     LostCommits commits = new LostCommits(cluster.database());
     commits.install();
     assertThat(secondPayment("call-before", "cash", () -> {})).isEqualTo("failed 1 1 1");
