@@ -332,6 +332,10 @@
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
               <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
               <excludes>
+                <exclude>io.supervised.job.JobEntity</exclude>
+                <exclude>io.supervised.job.LocalQueues</exclude>
+                <exclude>io.supervised.spi.ChildActivation#formatLevel()</exclude>
+                <exclude>io.supervised.spi.ChildActivation#lastRestore()</exclude>
                 <exclude>io.supervised.spi.ChildActivation#mayHaveHadState()</exclude>
                 <exclude>io.supervised.spi.Sweep</exclude>
                 <exclude>io.supervised.spi.SweptBy</exclude>

@@ -42,9 +42,6 @@ public interface ChildActivation {
    */
   void removeResource(Runnable release);
 
-  /** {@return the highest format level that all members support} It never falls while the cluster runs. */
-  int formatLevel();
-
   /** {@return the class of the bean, and not a subclass that the container has generated} */
   Class<?> beanClass();
 
@@ -52,23 +49,12 @@ public interface ChildActivation {
   List<String> callContext();
 
   /**
-   * Returns the {@linkplain #callContext() context} for a reliable message that this child is to send later on behalf of
-   * its present caller. If the receiver exists and keeps a state, the message will not create it again, as that of a
-   * {@link Relay} does not. This method may wait for the node of the receiver.
-   *
-   * @param receiver need not exist
-   * @return the context, in a form to be stored
-   * @throws io.supervised.NotExecutedException if that node does not answer in time
-   */
-  List<String> contextOfMessageTo(Child<?> receiver);
-
-  /**
    * Sends a message as {@link ChildContext#sendReliably} does, but with a stored context in place of that of this thread.
    * That context alone decides whether the message may create its receiver.
    *
    * @param receiver a child with a {@link io.supervised.Receive} method for the message
    * @param message a supported value
-   * @param context from {@link #contextOfMessageTo}, on any node; empty for an anonymous message
+   * @param context from {@link LibraryNode#contextOfMessageTo}, on any node; empty for an anonymous message
    */
   void sendReliably(Child<?> receiver, Object message, List<String> context);
 

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * receiver only if it goes to a {@link io.supervised.Creates} method. The node drops a message whose delivery fails with
  * {@link io.supervised.NoSuchChildException}, and neither retries nor parks it.
  *
- * @see ChildActivation#contextOfMessageTo
+ * @see LibraryNode#contextOfMessageTo
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -385,6 +385,7 @@ class LostChangesTest {
     }
 
     /** What Lombok generates for {@code @Getter(lazy = true) private final String scale}. */
+    @SuppressWarnings("ReferenceEquality")
     public String getScale() {
       Object value = scale.get();
       if (value == null) {

@@ -5,14 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.engine.base.failure.FailureExcerpt;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.activation.ActivationPart;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.OutsideEffects;
-import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.PendingMessage;
@@ -41,13 +39,7 @@ import org.jboss.logging.MDC;
 import org.jspecify.annotations.Nullable;
 
 /** Gives libraries access to the activation whose code runs on the calling thread. */
-record CurrentActivation(
-    LiveChild live,
-    NodeDeliveries deliveries,
-
-    FormatGate formats,
-    Configuration configuration,
-    Supplier<State> state)
+record CurrentActivation(LiveChild live, Configuration configuration, Supplier<State> state)
     implements ChildActivation {
 
   @Override
@@ -66,11 +58,6 @@ record CurrentActivation(
   }
 
   @Override
-  public int formatLevel() {
-    return formats.level();
-  }
-
-  @Override
   public Class<?> beanClass() {
     return live.bean().type();
   }
@@ -78,11 +65,6 @@ record CurrentActivation(
   @Override
   public List<String> callContext() {
     return configuration.calls().propagation().capture(child(), false);
-  }
-
-  @Override
-  public List<String> contextOfMessageTo(Child<?> receiver) {
-    return deliveries.contextOfMessageTo(receiver, callContext());
   }
 
   @Override

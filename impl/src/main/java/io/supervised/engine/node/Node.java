@@ -192,12 +192,7 @@ public final class Node {
         .hosting
         .currentChild
         .get()
-        .map(child -> new CurrentActivation(
-            child,
-            parts.children.host.deliveries(),
-            parts.formats,
-            parts.configuration,
-            parts.loop::state));
+        .map(child -> new CurrentActivation(child, parts.configuration, parts.loop::state));
   }
 
   /** The threads on which the stages of the application complete. */
