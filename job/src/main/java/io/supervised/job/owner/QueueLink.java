@@ -40,6 +40,10 @@ public final class QueueLink {
   private @Nullable Reporter reporter;
   private boolean exchanging;
   private boolean nudged;
+
+  /** Whether the last report found no queue. Its owner greets no node that it has heard from, so each exchange then has a report. */
+  private boolean unknown;
+
   private boolean closed;
   private long sequence;
   private int failures;
@@ -188,11 +192,13 @@ public final class QueueLink {
     // The reply to a submission can then bring its job, in the same commit.
     Reporter reporting = reporter != null
             && (news
+                || unknown
                 || (reporter.hasRoom()
                     && carried.stream().anyMatch(Request.Submit.class::isInstance)))
         ? reporter
         : null;
     nudged = false;
+    unknown = false;
     return new Round(
         new Exchange(node, carried, reporting == null ? null : reporting.report(++sequence, size)),
         taken,
@@ -210,6 +216,9 @@ public final class QueueLink {
           : owner.exchange(exchange);
       Optional.ofNullable(round.reporter()).ifPresent(worker -> worker.answered(reply.work()));
     } catch (NoSuchChildException absent) {
+      synchronized (this) {
+        unknown = true;
+      }
       Optional.ofNullable(round.reporter()).ifPresent(Reporter::queueIsAbsent);
       return answered(
           round,
