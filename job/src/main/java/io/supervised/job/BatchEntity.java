@@ -73,6 +73,7 @@ public class BatchEntity {
     }
     requests.addAll(Callbacks.requestsFor(callbacks, batch, gateways.postings()));
     var _ = gateways.of(JobIds.queueOf(self.id())).owner().ask(requests);
+    tally = new BatchTally();
     supervisor.terminateChild(self.name());
   }
 
@@ -93,8 +94,9 @@ public class BatchEntity {
     passOn(opening);
   }
 
+  /** The caller has waited for the earlier release, and now asks the owner. */
   void cancel() {
-    passOn(Command.CANCEL);
+    throw Messages.absent(self.name());
   }
 
   @Creates

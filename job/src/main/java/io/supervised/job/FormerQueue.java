@@ -75,6 +75,9 @@ record FormerQueue(Supervisor supervisor, String queue) {
         default -> Answer.ofEmptyQueue(request);
       };
     } catch (NoSuchChildException absent) {
+      if (request instanceof Request.Submit || request instanceof Request.Open) {
+        throw absent; // its entity is about to end
+      }
       return Plain.UNKNOWN;
     }
   }

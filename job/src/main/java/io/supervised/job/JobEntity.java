@@ -67,7 +67,7 @@ public class JobEntity {
   @Inject
   Gateways gateways;
 
-  /** Null if the entity exists only for a message. */
+  /** Null if the entity exists only for its messages. */
   @Keep
   private @Nullable JobStatus status;
 
@@ -147,6 +147,7 @@ public class JobEntity {
       requests.addAll(Callbacks.requestsFor(callbacks, job, gateways.postings()));
       var _ = gateways.of(queue).owner().ask(requests);
     }
+    status = null;
     supervisor.terminateChild(self.name());
   }
 
@@ -188,8 +189,9 @@ public class JobEntity {
     passOn(submission);
   }
 
+  /** The caller has waited for the earlier release, and now asks the owner. */
   void perform(Command command) {
-    passOn(command);
+    throw Messages.absent(self.name());
   }
 
   @Creates

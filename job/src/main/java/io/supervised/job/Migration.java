@@ -1,7 +1,5 @@
 package io.supervised.job;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.supervised.Entities;
 import io.supervised.EntityQuery;
 import io.supervised.NoSuchChildException;
@@ -70,7 +68,10 @@ record Migration(Supervisor supervisor, String queue, QueueRequests owner) {
     return found;
   }
 
-  /** Adopts what some requests concern, ahead of its turn. The counts of a batch need all its jobs. */
+  /**
+   * Adopts what some requests concern, ahead of its turn. The counts of a batch need all its jobs. An entity that only
+   * passes on messages is not called, because it answers once they are delivered, and the requests may be those messages.
+   */
   void adopt(List<Subject> subjects) {
     subjects.stream()
         .filter(subject -> subject.isBatch() || subject.isInBatch())
@@ -86,17 +87,25 @@ record Migration(Supervisor supervisor, String queue, QueueRequests owner) {
 
   private void adoptBatch(String id) {
     String name = JobIds.nameOf(queue, Subject.batch(id));
-    batches().read(name, BatchEntity.Committed.class).ifPresent(batch -> {
-      adoptJobs(IntStream.range(0, requireNonNullElse(batch.tally().size, 0))
-          .mapToObj(index -> JobIds.nameOf(queue, new Subject(id, index)))
-          .toList());
-      handOver(batches(), name, BatchEntity::handOver);
-    });
+    batches()
+        .read(name, BatchEntity.Committed.class)
+        .map(batch -> batch.tally().size)
+        .ifPresent(size -> {
+          adoptJobs(IntStream.range(0, size)
+              .mapToObj(index -> JobIds.nameOf(queue, new Subject(id, index)))
+              .toList());
+          handOver(batches(), name, BatchEntity::handOver);
+        });
   }
 
   private void adoptJobs(List<String> names) {
     Function<String, String> adoption = name -> {
-      handOver(jobs(), name, JobEntity::handOver);
+      if (jobs()
+          .read(name, JobEntity.Committed.class)
+          .map(JobEntity.Committed::status)
+          .isPresent()) {
+        handOver(jobs(), name, JobEntity::handOver);
+      }
       return name;
     };
     var _ = names.size() > 1

@@ -136,11 +136,7 @@ final class QueueGateway {
   private List<Answer> askInAnyFormat(List<? extends Request> requests) {
     Format format = format();
     if (format == Format.EARLIER) {
-      List<Answer> answers =
-          requests.stream().map(request -> askFormer(request, "")).toList();
-      return isUpgraded()
-          ? askInAnyFormat(requests)
-          : answers; // a migration may have overtaken them
+      return requests.stream().map(this::askDuringUpgrade).toList();
     } else if (format == Format.PRESENT) {
       return askOwner(requests);
     }
@@ -153,6 +149,18 @@ final class QueueGateway {
         List.of(askFormer(list, OWNER_CURSOR));
       case null, default -> askOwner(requests);
     };
+  }
+
+  /** A migration may overtake the request. A command or a callback that an entity has taken must not take effect twice. */
+  private Answer askDuringUpgrade(Request request) {
+    if (!isUpgraded()) {
+      Answer answer = askFormer(request, "");
+      if (!isUpgraded()
+          || (request instanceof Request.ForSubject && answer instanceof Answer.Done)) {
+        return answer;
+      }
+    }
+    return askInAnyFormat(List.of(request)).getFirst();
   }
 
   private static List<Subject> subjectsOf(List<? extends Request> requests) {

@@ -1,6 +1,7 @@
 package io.supervised.job;
 
 import io.supervised.ChildContext;
+import io.supervised.Creates;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
@@ -53,6 +54,8 @@ public class QueueInbox {
   /** For the container. */
   public QueueInbox() {}
 
+  /** A message of a {@link io.supervised.spi.Relay} would be dropped if it could not create the inbox. */
+  @Creates
   @Receive
   void receive(Mail mail) {
     for (Letter early : deliver(mail)) {
@@ -85,6 +88,7 @@ public class QueueInbox {
   // ---- in a unit of work
 
   /** The map has what {@link #submitted(String)} answers for the subjects that the mail creates. */
+  @Creates
   void hold(Mail mail, Map<String, Integer> created) {
     if (held.isEmpty() && pages == 0) {
       self.remind("due", Duration.ZERO, new Due());

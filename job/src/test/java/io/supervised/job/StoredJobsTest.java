@@ -13,6 +13,12 @@ import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.ReleasedBackup;
+import io.supervised.job.Protocol.Placement;
+import io.supervised.job.Protocol.Submission;
+import io.supervised.job.core.Request;
+import io.supervised.job.core.Status;
+import io.supervised.job.core.Subject;
+import io.supervised.job.owner.Payload;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
@@ -22,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -129,6 +136,51 @@ class StoredJobsTest {
     assertThat(resultOf(print.job("scheduled"))).isEqualTo(new Page("b!"));
     assertThat(resultOf(held.job("waiting"))).isEqualTo("c!");
     assertThat(resultOf(held.job("cancelled"))).isEqualTo("d!");
+  }
+
+  @Test
+  void a_request_to_an_entity_of_the_earlier_format_reaches_the_owner(TestCluster cluster) {
+    WorkQueue<String, String> held = cluster.node(0).get(Jobs.class).of(Held.class);
+    JobEntity late = cluster
+        .node(0)
+        .supervisor()
+        .entities(JobEntity.class)
+        .get(JobIds.nameOf(queueOfHeld(cluster), Subject.job("late")));
+
+    late.submit(new Submission(null, Placement.USUAL));
+
+    await().atMost(SOON).until(() -> held.job("late").info().isPresent());
+    assertThat(resultOf(held.job("late"))).isEqualTo("null!");
+  }
+
+  @Test
+  void an_adopted_job_runs_on_the_node_that_has_created_the_owner(TestCluster cluster) {
+    WorkQueue<String, String> held = cluster.node(0).get(Jobs.class).of(Held.class);
+    QueueGateway gateway = cluster.node(0).get(Gateways.class).of(queueOfHeld(cluster));
+    assertThat(held.count(JobStatus.WAITING)).isZero();
+
+    gateway
+        .owner()
+        .ask(new Request.Adopt(
+            Subject.job("old"),
+            Status.WAITING,
+            1,
+            Placement.USUAL.toPlace(),
+            new Payload(null, List.of()).encode(),
+            "key",
+            0,
+            null,
+            0));
+
+    assertThat(resultOf(held.job("old"))).isEqualTo("null!");
+  }
+
+  private static String queueOfHeld(TestCluster cluster) {
+    return cluster.node(0).get(LocalQueues.class).definitions().values().stream()
+        .filter(queue -> queue.handler() == Held.class)
+        .findAny()
+        .orElseThrow()
+        .name();
   }
 
   private static void write(
