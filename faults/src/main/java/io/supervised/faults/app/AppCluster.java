@@ -27,6 +27,7 @@ public final class AppCluster implements AutoCloseable {
   private final List<String> beans;
   private final List<AppProcess> started = new ArrayList<>();
   private boolean jvmDefaults;
+  private String classPath = System.getProperty("java.class.path");
 
   /**
    * Starts no node yet.
@@ -45,6 +46,11 @@ public final class AppCluster implements AutoCloseable {
   /** Gives later nodes the collector and the compilers that the JVM chooses, instead of those for a quick start. */
   public void keepJvmDefaults() {
     jvmDefaults = true;
+  }
+
+  /** Gives later nodes another class path, such as that of another release. */
+  public void useClassPath(String entries) {
+    classPath = entries;
   }
 
   /** Starts a node with additional settings, and returns before it has joined. */
@@ -66,6 +72,7 @@ public final class AppCluster implements AutoCloseable {
     Launcher launcher =
         jvmDefaults ? Launcher.jvm(AppNode.class, beans) : Launcher.quickJvm(AppNode.class, beans);
     launcher
+        .classPath(classPath)
         .options(
             "-Xmx" + heapMegabytes + "m",
             "-XX:+ExitOnOutOfMemoryError",
