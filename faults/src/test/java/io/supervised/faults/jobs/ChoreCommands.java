@@ -8,7 +8,7 @@ import io.supervised.job.Job;
 import io.supervised.job.JobInfo;
 import io.supervised.job.JobStatus;
 import io.supervised.job.Jobs;
-import io.supervised.job.QueueEntity;
+import io.supervised.job.owner.QueueOwner;
 import io.supervised.launcher.TimeFactor;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -51,8 +51,8 @@ class ChoreCommands implements AppCommands {
       case "held" -> {
         return Integer.toString(gate.held());
       }
-      case "dispatcher" -> {
-        String child = supervisor.entities(QueueEntity.class).child(Chore.QUEUE).name();
+      case "owner" -> {
+        String child = supervisor.entities(QueueOwner.class).child(Chore.QUEUE).name();
         return supervisor.nodeFor(child).orElseThrow().name();
       }
       case "submit" -> submissions = forRange(words, this::submit);

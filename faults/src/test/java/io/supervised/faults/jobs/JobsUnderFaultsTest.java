@@ -88,9 +88,9 @@ class JobsUnderFaultsTest {
       awaitBalanced();
 
       wave("no fault", NEW_NODE, node -> {});
-      wave("kill -9 of the dispatcher's node", dispatcher(), this::kill);
-      wave("partition of the dispatcher's node", dispatcher(), this::partition);
-      wave("partition of another node", dispatcher() % NODES + 1, this::partition);
+      wave("kill -9 of the owner's node", owner(), this::kill);
+      wave("partition of the owner's node", owner(), this::partition);
+      wave("partition of another node", owner() % NODES + 1, this::partition);
       wave("join", NEW_NODE, this::start);
       for (int node = 1; node <= NEW_NODE; node++) {
         wave("restart of " + nameOf(node), node, this::restart);
@@ -249,8 +249,8 @@ class JobsUnderFaultsTest {
     return "node-" + node;
   }
 
-  private int dispatcher() throws InterruptedException {
-    return Integer.parseInt(nodes.get(1).ask("dispatcher").replace("node-", ""));
+  private int owner() throws InterruptedException {
+    return Integer.parseInt(nodes.get(1).ask("owner").replace("node-", ""));
   }
 
   private static List<String> outcomesOn(AppProcess node, int first, int end)

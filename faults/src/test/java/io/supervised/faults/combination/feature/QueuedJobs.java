@@ -12,9 +12,10 @@ import io.supervised.faults.combination.run.Audit;
 import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.faults.combination.run.Timing;
+import io.supervised.job.Batch;
+import io.supervised.job.BatchProgress;
 import io.supervised.job.Job;
 import io.supervised.job.JobContext;
-import io.supervised.job.JobEntity;
 import io.supervised.job.JobHandler;
 import io.supervised.job.JobQueue;
 import io.supervised.job.JobStatus;
@@ -26,6 +27,7 @@ import jakarta.transaction.Transactional;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,6 +37,8 @@ import java.util.stream.Stream;
  * or, with a database, in a transaction. One whose unit or transaction fails, or that is cancelled before its start, books nothing.
  */
 public final class QueuedJobs implements Feature {
+
+  private static final int BATCH = 60;
 
   @JobQueue(
       concurrency = 3,
@@ -109,9 +113,10 @@ public final class QueuedJobs implements Feature {
 
   @Override
   public void operate(Client client) {
-    switch (client.random().nextInt(6)) {
+    switch (client.random().nextInt(7)) {
       case 0 -> decline(client);
       case 1 -> cancel(client);
+      case 2 -> cancelBatch(client);
       default -> pay(client);
     }
   }
@@ -162,23 +167,40 @@ public final class QueuedJobs implements Feature {
     assertThat(status).as("the status of " + client.key()).isEqualTo(JobStatus.CANCELLED);
   }
 
+  /** Its rows fill the log of the queue, and with small states also its runs. */
+  private static void cancelBatch(Client client) {
+    List<Transfer> transfers = Collections.nCopies(BATCH, client.draft(Transfer.Kind.UNIT));
+    BatchProgress progress = client.ask("cancels a scheduled batch", bank -> {
+      Batch<Transfer, String> batch =
+          payouts(bank).after(Duration.ofDays(1)).batch(client.key()).submit(transfers);
+      batch.cancel();
+      return batch.whenDone(Duration.ofHours(1)).toCompletableFuture().get();
+    });
+    assertThat(progress)
+        .as("the batch " + client.key())
+        .isEqualTo(new BatchProgress(BATCH, 0, 0, BATCH));
+  }
+
+  /** Low enough for the queue to write runs and to merge them. */
+  @Override
+  public int stateSize() {
+    return 16 << 10;
+  }
+
   /** A backup can have a job that was about to be cancelled, which stays scheduled. */
   @Override
   public void awaitRest(Audit audit) {
     WorkQueue<Transfer, String> queue = payouts(audit.bank());
-    long all = audit.bank().entities(JobEntity.class).count();
     Instant distant = Instant.now().plus(Duration.ofHours(1));
-    Timing.patiently("the end of each job").untilAsserted(() -> {
-      long ended = Stream.of(JobStatus.values())
-          .filter(JobStatus::isFinal)
-          .mapToLong(queue::count)
-          .sum();
-      long postponed = queue
-          .jobs(JobStatus.SCHEDULED)
-          .filter(job -> job.info().orElseThrow().since().isAfter(distant))
-          .count();
-      assertThat(ended + postponed).as("the jobs that will not run").isEqualTo(all);
-    });
+    // The lists are read one after the other, and a failed attempt moves its job back to the first.
+    List<JobStatus> course = List.of(JobStatus.SCHEDULED, JobStatus.WAITING, JobStatus.RUNNING);
+    Timing.patiently("the end of each job")
+        .untilAsserted(() -> assertThat(Stream.concat(course.stream(), course.stream())
+                .flatMap(queue::jobs)
+                .filter(job -> job.info().orElseThrow().since().isBefore(distant))
+                .map(Job::id))
+            .as("the jobs that have just been unfinished")
+            .isEmpty());
   }
 
   @Override

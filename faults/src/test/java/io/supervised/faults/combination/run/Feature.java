@@ -18,6 +18,11 @@ public interface Feature extends Ingredient {
     return List.of();
   }
 
+  /** The limit of a state that it wants, in bytes. A plan has the highest of its features. */
+  default int stateSize() {
+    return 1 << 20;
+  }
+
   /** Waits for its work that is no delivery, before the audit reads the accounts. */
   default void awaitRest(Audit audit) {}
 

@@ -153,6 +153,10 @@ public record Plan(long seed, Store store, List<Feature> features, List<Disturba
     settings.put(
         "supervised.bean.account.passivate-after", pick(seed, "idle", List.of("1s", "10m")));
     settings.put("supervised.bean.account.max-active", pick(seed, "active", List.of("1", "100")));
+    features.stream()
+        .mapToInt(Feature::stateSize)
+        .max()
+        .ifPresent(size -> settings.put("supervised.state.max-size", Integer.toString(size)));
     ingredients().forEach(each -> settings.putAll(each.settings()));
     return settings;
   }
