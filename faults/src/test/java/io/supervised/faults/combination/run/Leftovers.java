@@ -46,8 +46,7 @@ final class Leftovers {
       "SUPV07130", // passivated children are woken later
       "SUPV08306", // the outbox is handed over later
       "SUPV08931", // a worker cannot reach a job
-      "SUPV08932", // or a queue
-      "SUPV08933"); // a queue cannot read its backlog
+      "SUPV08932"); // or a queue
 
   private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
 
