@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
  * <p>While the {@linkplain LibraryNode#formatLevel format level} of the cluster is below the given one, this node runs no
  * call, reliable message or reminder of such an entity. It moves the entity to a member of a lower level, and the work
  * follows in order. If no such member takes children, the work waits or is refused as not executed, and uses no delivery
- * attempt. Reads and queries are not affected.
+ * attempt. Reads and queries are not affected. A node whose own level is set below the given one does not start.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

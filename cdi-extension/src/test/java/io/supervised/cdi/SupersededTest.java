@@ -163,6 +163,12 @@ class SupersededTest {
   }
 
   @Test
+  void a_node_that_lacks_the_former_behaviour_cannot_stay_below_the_level() {
+    assertThatThrownBy(() -> start("pinned", 8, NewTask.class))
+        .hasStackTraceContaining("SUPV08849");
+  }
+
+  @Test
   void the_work_follows_the_entity_to_the_earlier_release_and_waits_while_that_takes_none() {
     Application old = start("old", 8, OldTask.class);
     List<String> ids =

@@ -115,8 +115,13 @@ final class Attempt implements JobContext {
     } catch (InterruptedException stop) {
       return Notice.of(grant, Event.RETURNED);
     } catch (RuntimeException | Error failed) {
-      AttemptMessages.logValueUnreachable(name(), worker.self().isActive(), failed);
-      return verdict(AttemptResult.STOPPED, Event.POSTPONED, null, Duration.ofSeconds(1));
+      boolean unexpected = mayBegin();
+      AttemptMessages.logValueUnreachable(name(), unexpected, failed);
+      return verdict(
+          AttemptResult.STOPPED,
+          unexpected ? Event.POSTPONED : Event.STOPPED,
+          null,
+          Duration.ofSeconds(1));
     }
   }
 

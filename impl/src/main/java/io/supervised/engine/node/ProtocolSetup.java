@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.database.SharedDatabase;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.TieBreaker;
@@ -19,6 +20,7 @@ import io.supervised.engine.core.state.ProtocolConfig;
 import io.supervised.engine.core.state.Timing;
 import io.supervised.engine.node.application.ApplicationIdentity;
 import io.supervised.engine.node.health.StoreKindCheck;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.options.RebalanceOptions;
@@ -26,6 +28,7 @@ import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.group.ChildGroups;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import io.supervised.engine.segment.placement.Releases;
+import io.supervised.spi.Superseded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +114,7 @@ final class ProtocolSetup {
     List<Set<String>> observed =
         durable.all().stream().map(DurableObservers.Observer::tags).toList();
     labels.add(Releases.label(plan.beans(), durable.types(), observed));
-    labels.addAll(Releases.supersededLabels(plan.beans()));
+
     if (plan.listener().watchesCluster()
         || !new ChildGroups(plan.beans()).children().isEmpty()) {
       labels.add(OBSERVER_LABEL);
@@ -121,7 +124,14 @@ final class ProtocolSetup {
     if (store.filter(used -> used.isShared() && used.policy().refuses()).isPresent()) {
       labels.add(SegmentMaintenance.ARCHIVE_LABEL);
     }
-    return FormatLevels.announce(labels, plan.configuration().ownership().formatLevel());
+    int level = plan.configuration().ownership().formatLevel();
+    for (SupervisedBean bean : plan.beans()) {
+      Superseded superseded = bean.type().getAnnotation(Superseded.class);
+      if (superseded != null && level < superseded.level()) {
+        throw EngineLog.LOG.pinnedBelowLibrary(level, bean.name(), superseded.level());
+      }
+    }
+    return FormatLevels.announce(labels, level);
   }
 
   /** The databases that all members must share. */

@@ -247,14 +247,6 @@ public interface OperationLog extends BasicLogger {
           "Node '%s' runs release %s, which does not understand what the child has received (%s). The child is moving to release %s, so no action is needed")
   String movingToRelease(String node, String own, String what, String other);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 2156,
-      value =
-          "The work of bean '%s' waits until the cluster has format level %d, because no member runs the earlier release of its library."
-              + " Remove supervised.cluster.format-level from all nodes, and restart them one at a time")
-  void noEarlierRelease(String bean, int level);
-
   @Message(
       id = 2155,
       value = "A child of bean '%s' cannot move to the release of its caller, and on this node %s."

@@ -130,6 +130,7 @@ public final class Repair {
         ? new JobRow(number, Subject.job(row.key().substring(1)), 0)
         : new JobRow(
             number, new Subject(batch.id, (int) Keys.lastNumberIn(row.key())), batch.number);
+    job.priority = Request.Place.PRIORITIES - 1;
     rows.put(Keys.of(Keys.JOB, number), job.encode()); // no index has it, so it counts as lost
   }
 

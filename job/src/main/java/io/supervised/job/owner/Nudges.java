@@ -7,6 +7,7 @@ import io.supervised.SupervisedException;
 import io.supervised.Supervisor;
 import io.supervised.job.core.QueueMachine;
 import io.supervised.spi.ChildActivation;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +46,7 @@ final class Nudges {
 
   /** Lets the nodes that could not be reached be asked again. */
   void forgetFailures() {
-    for (String node : failed) {
+    for (String node : List.copyOf(failed)) {
       failed.remove(node);
       asked.remove(node);
     }

@@ -194,7 +194,13 @@ public class QueueOwner implements Operable {
       return result;
     } catch (LostPageException lost) {
       close();
-      publish((Answer.Condition) Answer.ofEmptyQueue(new Request.Survey()), Optional.of(lost), now);
+      LocalOwners.Reading last = owners.readings().get(self.id());
+      publish(
+          last == null
+              ? (Answer.Condition) Answer.ofEmptyQueue(new Request.Survey())
+              : last.condition(),
+          Optional.of(lost),
+          now);
       throw new StateUnavailableException(requireNonNull(loss).message());
     } finally {
       if (failing) {

@@ -80,7 +80,9 @@ public final class QueueRequests {
     List<PendingRequest> pending = link.enqueue(window);
     // A latch, because a worker of a fork-join pool would run other tasks in get().
     CountDownLatch unanswered = new CountDownLatch(pending.size());
-    pending.forEach(each -> each.answer.whenComplete((_, _) -> unanswered.countDown()));
+    for (PendingRequest each : pending) {
+      var _ = each.answer.whenComplete((_, _) -> unanswered.countDown());
+    }
     if (supervisor.isInUnitOfWork() || supervisor.currentActivation().isEmpty()) {
       link.start();
     } else {

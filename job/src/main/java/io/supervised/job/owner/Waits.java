@@ -26,6 +26,7 @@ final class Waits {
   }
 
   /** Completes on the thread of the link, with the last view or {@code UNKNOWN}. Completing it ends the wait. */
+  @SuppressWarnings("UndefinedEquals") // by identity
   CompletableFuture<Answer> add(Subject subject) {
     CompletableFuture<Answer> end = new CompletableFuture<>();
     bySubject.compute(subject, (_, others) -> {

@@ -1,5 +1,6 @@
 package io.supervised.job.rows;
 
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,13 +10,13 @@ final class MergedChanges {
 
   private final List<Iterator<Change>> sources;
   private final @Nullable Change[] heads;
-  private final int direction;
+  private final Comparator<String> order;
 
   /** The sources begin with the newest layer. */
   MergedChanges(List<Iterator<Change>> sources, boolean ascending) {
     this.sources = sources;
     this.heads = new Change[sources.size()];
-    this.direction = ascending ? 1 : -1;
+    this.order = ascending ? Comparator.naturalOrder() : Comparator.reverseOrder();
   }
 
   /**
@@ -30,7 +31,7 @@ final class MergedChanges {
         heads[at] = sources.get(at).next();
       }
       Change head = heads[at];
-      if (head != null && (key == null || direction * head.key().compareTo(key) < 0)) {
+      if (head != null && (key == null || order.compare(head.key(), key) < 0)) {
         key = head.key();
       }
     }

@@ -97,7 +97,7 @@ public final class OutsideEffects {
 
   private synchronized void removeRequest(Integer savepoint) {
     if (requests != null) {
-      requests.remove(savepoint);
+      requests.remove(/* element */ savepoint);
     }
   }
 

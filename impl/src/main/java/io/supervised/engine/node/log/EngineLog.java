@@ -177,6 +177,13 @@ public interface EngineLog extends BasicLogger {
   StartupException outdatedMembers(String node, List<String> members, int level);
 
   @Message(
+      id = 8849,
+      value =
+          "supervised.cluster.format-level is %d, but the library of bean '%s' needs level %d, and would stand still once the last old node has left."
+              + " Remove the key. A return to the previous release stays possible for as long as one of its nodes runs")
+  StartupException pinnedBelowLibrary(int level, String bean, int needed);
+
+  @Message(
       id = 25,
       value = "The node cannot listen for peers at %s: %s. Free the port. For several nodes on one"
           + " machine, give each its own supervised.transport.bind-address, such as 127.0.0.2;"

@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,7 +61,6 @@ public final class ClusterRollout implements Rollout {
     final Set<Offer> offers = ConcurrentHashMap.newKeySet();
     final Set<String> boundChildren = ConcurrentHashMap.newKeySet();
     final Map<String, Boolean> rolledBack = new ConcurrentHashMap<>();
-    final Set<String> strandedBeans = ConcurrentHashMap.newKeySet();
 
     Membership(List<Member> members) {
       this.members = members;
@@ -283,13 +281,8 @@ public final class ClusterRollout implements Rollout {
 
     /** No visit counts, because only the earlier release can run the child. That finds this one among the visited. */
     void passToEarlier(int level) {
-      Predicate<Member> earlier =
-          member -> FormatLevels.of(member) < level && !Releases.supersedes(member, bean);
-      if (others(known.members).noneMatch(earlier) && known.strandedBeans.add(bean)) {
-        OperationLog.LOG.noEarlierRelease(bean, level);
-      }
-
-      List<Member> targets = others(taking).filter(earlier).toList();
+      List<Member> targets =
+          others(taking).filter(member -> FormatLevels.of(member) < level).toList();
       if (!targets.isEmpty() && !moving.contains(child) && !known.boundChildren.contains(child)) {
         movableConstraint()
             .filter(constraint -> targets.stream().noneMatch(to -> leadsTo(constraint, to)))

@@ -33,22 +33,7 @@ public final class Releases {
 
   static final String PREFIX = "supervised.contracts:";
 
-  private static final String SUPERSEDES = "supervised.supersedes:";
-
   private Releases() {}
-
-  /** The labels of the {@link Superseded} beans. They tell a node that is pinned to a lower format level from an earlier release. */
-  public static List<String> supersededLabels(List<SupervisedBean> beans) {
-    return beans.stream()
-        .filter(bean -> bean.type().isAnnotationPresent(Superseded.class))
-        .map(bean -> SUPERSEDES + bean.name())
-        .toList();
-  }
-
-  /** Whether a member lacks the former behaviour of a bean. */
-  public static boolean supersedes(Member member, String bean) {
-    return member.labels().contains(SUPERSEDES + bean);
-  }
 
   /**
    * The label of a node. It covers the declarations that decide what the node understands, and no code.
@@ -58,7 +43,10 @@ public final class Releases {
    */
   public static String label(
       List<SupervisedBean> beans, Collection<Type> events, Collection<Set<String>> observers) {
-    Set<String> facts = new TreeSet<>(supersededLabels(beans));
+    Set<String> facts = new TreeSet<>();
+    beans.stream()
+        .filter(bean -> bean.type().isAnnotationPresent(Superseded.class))
+        .forEach(bean -> facts.add("superseded " + bean.name()));
     beans.forEach(bean -> SignatureClosure.ignoringMissingClasses(() -> describe(bean, facts)));
     observers.forEach(tags -> facts.add(new TreeSet<>(tags).toString()));
     Stream.of(
