@@ -2,7 +2,7 @@ package io.supervised.job.core;
 
 import static io.supervised.job.core.SimulatedQueue.DAY;
 import static io.supervised.job.core.SimulatedQueue.SECOND;
-import static io.supervised.job.core.SimulatedQueue.valueOf;
+import static io.supervised.job.core.SimulatedQueue.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.job.core.Answer.Plain;
@@ -52,7 +52,7 @@ class QueueMachineTest {
 
   private Answer submit(String id, String key, long start, int capacity) {
     return queue.ask(new Request.Submit(
-        Subject.job(id), valueOf(id), new Request.Place(2, key, start, 0), capacity));
+        Subject.job(id), text(id), new Request.Place(2, key, start, 0), capacity));
   }
 
   private void submit(String... ids) {
@@ -73,7 +73,7 @@ class QueueMachineTest {
         .forEach(id -> submit(id, id.substring(0, 1), 0, Limits.NONE));
     SimulatedNode node = join(ONE_PER_NODE);
     queue.ask(new Request.Submit(
-        Subject.job("urgent"), valueOf(""), new Request.Place(0, "z", 0, 0), Limits.NONE));
+        Subject.job("urgent"), text(""), new Request.Place(0, "z", 0, 0), Limits.NONE));
     IntStream.range(0, 6).forEach(_ -> endFirst(node, Event.SUCCEEDED));
 
     assertThat(started).containsExactly("a1", "urgent", "b1", "c1", "a2", "b2", "a3");

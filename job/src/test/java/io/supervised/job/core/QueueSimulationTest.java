@@ -2,7 +2,7 @@ package io.supervised.job.core;
 
 import static io.supervised.job.core.SimulatedQueue.DAY;
 import static io.supervised.job.core.SimulatedQueue.SECOND;
-import static io.supervised.job.core.SimulatedQueue.valueOf;
+import static io.supervised.job.core.SimulatedQueue.text;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -129,7 +129,7 @@ class QueueSimulationTest {
         node.requests.add(
             new Request.Command(job, kind < 18 ? Request.Action.CANCEL : Request.Action.RETRY, id));
       } else if (kind < 40) {
-        node.requests.add(new Request.Listen(job, id, valueOf(id), id));
+        node.requests.add(new Request.Listen(job, id, text(id), id));
       } else if (kind < 55) {
         node.requests.add(new Request.Look(kind < 43 ? batch : job, false));
       } else {
@@ -146,7 +146,7 @@ class QueueSimulationTest {
     }
 
     Request submission(Subject job, Request.Place place) {
-      return new Request.Submit(job, valueOf(job.label()), place, capacity);
+      return new Request.Submit(job, text(job.label()), place, capacity);
     }
 
     void exchange(SimulatedNode node, int fault) {

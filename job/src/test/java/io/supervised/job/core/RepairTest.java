@@ -1,7 +1,7 @@
 package io.supervised.job.core;
 
 import static io.supervised.job.core.SimulatedQueue.DAY;
-import static io.supervised.job.core.SimulatedQueue.valueOf;
+import static io.supervised.job.core.SimulatedQueue.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.testing.SimulationSize;
@@ -43,7 +43,7 @@ class RepairTest {
         queue.now++;
         queue.ask(new Request.Submit(
             job(index),
-            valueOf("input".repeat(9)),
+            text("input".repeat(9)),
             new Request.Place(0, "key" + index % 5, 0, 0),
             Limits.NONE));
       }

@@ -96,7 +96,7 @@ final class SimulatedQueue implements Surroundings {
     return !outboxIsFull && sending.add(new String(callback.bytes(), StandardCharsets.UTF_8));
   }
 
-  static Value valueOf(String text) {
+  static Value text(String text) {
     return Value.inline(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -195,7 +195,8 @@ public final class QueuedJobs implements Feature {
     // The lists are read one after the other, and a failed attempt moves its job back to the first.
     List<JobStatus> course = List.of(JobStatus.SCHEDULED, JobStatus.WAITING, JobStatus.RUNNING);
     Timing.patiently("the end of each job")
-        .untilAsserted(() -> assertThat(Stream.concat(course.stream(), course.stream())
+        .untilAsserted(() -> assertThat(Stream.of(course, course)
+                .flatMap(List::stream)
                 .flatMap(queue::jobs)
                 .filter(job -> job.info().orElseThrow().since().isBefore(distant))
                 .map(Job::id))
