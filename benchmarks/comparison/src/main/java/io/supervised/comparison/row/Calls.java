@@ -25,7 +25,7 @@ public final class Calls implements Row {
 
   @Override
   public List<Product> products() {
-    return List.of(Product.SUPERVISED, Product.JGROUPS, Product.PEKKO);
+    return Product.releasesAnd(List.of(Product.JGROUPS, Product.PEKKO));
   }
 
   @Override
