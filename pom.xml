@@ -540,6 +540,7 @@
           <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} ${test.options} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
           <systemPropertyVariables>
             <launcher.archives>${project.build.directory}/class-archives</launcher.archives>
+            <simulation.percent>${simulation.percent}</simulation.percent>
             <test.time-factor>${test.time-factor}</test.time-factor>
           </systemPropertyVariables>
           <!-- the nodes of tests meet on loopback, also if the build runs in a pod -->

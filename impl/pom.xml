@@ -361,11 +361,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <simulation.percent>${simulation.percent}</simulation.percent>
-          </systemPropertyVariables>
-        </configuration>
         <executions>
           <execution>
             <id>default-test</id>

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.cdi.SupervisedExtension;
-import io.supervised.job.Protocol.Limits;
-import io.supervised.job.Protocol.StartRate;
+import io.supervised.job.core.Limits;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import java.time.Duration;
@@ -46,7 +45,7 @@ class QueueDefinitionTest {
 
     assertThat(queue.name()).isEqualTo("valid");
     assertThat(queue.limits())
-        .isEqualTo(new Limits(500, 200, JobQueue.UNLIMITED, new StartRate(5, 1_000_000)));
+        .isEqualTo(new Limits(500, 200, JobQueue.UNLIMITED, 5, 1_000_000));
     assertThat(queue.timeout()).hasMinutes(2);
     assertThat(Stream.of(1, 2, 3, 4, 5_000)
             .map(attempt -> queue.backoffAfter(attempt).toSeconds()))
@@ -119,7 +118,7 @@ class QueueDefinitionTest {
     "1/365 days, 1, P365D"
   })
   void it_reads_a_rate_as_people_write_it(String text, int starts, Duration period) {
-    assertThat(members.rate(text)).isEqualTo(new StartRate(starts, period.toNanos() / 1_000));
+    assertThat(members.rate(text)).isEqualTo(new QueueDefinition.Rate(starts, period.toNanos() / 1_000));
     assertThat(problems).isEmpty();
   }
 

@@ -80,6 +80,8 @@ class RepairTest {
     for (String page : chosen.subList(0, Math.min(pages.size(), SimulationSize.of(pages.size())))) {
       Run run = new Run();
       run.queue.owner.pages.remove(page);
+      // Their permits may be lost, so they may run again.
+      run.ran.removeAll(run.node.running.stream().map(Reply.Grant::subject).toList());
       run.acceptLoss();
       run.work(Integer.MAX_VALUE);
 

@@ -260,7 +260,7 @@ public final class PeerNetwork implements AutoCloseable {
     synchronized (pacing) {
       try {
         Future<?> replaced = nextCheck;
-        // periodic, so that the checks go on if one fails to schedule the next
+        // periodic, so that the checks continue if one fails to schedule the next
         nextCheck = scheduler.scheduleWithFixedDelay(
             this::dialDuePeers, millis, options.searchMillis(), TimeUnit.MILLISECONDS);
         if (replaced != null) {
