@@ -44,8 +44,7 @@ class QueueDefinitionTest {
     QueueDefinition queue = QueueDefinition.of(Valid.class);
 
     assertThat(queue.name()).isEqualTo("valid");
-    assertThat(queue.limits())
-        .isEqualTo(new Limits(500, 200, JobQueue.UNLIMITED, 5, 1_000_000));
+    assertThat(queue.limits()).isEqualTo(new Limits(500, 200, JobQueue.UNLIMITED, 5, 1_000_000));
     assertThat(queue.timeout()).hasMinutes(2);
     assertThat(Stream.of(1, 2, 3, 4, 5_000)
             .map(attempt -> queue.backoffAfter(attempt).toSeconds()))
@@ -118,7 +117,8 @@ class QueueDefinitionTest {
     "1/365 days, 1, P365D"
   })
   void it_reads_a_rate_as_people_write_it(String text, int starts, Duration period) {
-    assertThat(members.rate(text)).isEqualTo(new QueueDefinition.Rate(starts, period.toNanos() / 1_000));
+    assertThat(members.rate(text))
+        .isEqualTo(new QueueDefinition.Rate(starts, period.toNanos() / 1_000));
     assertThat(problems).isEmpty();
   }
 
