@@ -1,9 +1,11 @@
 package io.supervised.job;
 
 import io.supervised.job.Protocol.Letter;
+import io.supervised.job.core.Request;
 import io.supervised.spi.OutboxReceiver;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 
 /** <b>Internal:</b> carries out the requests that JTA transactions have committed. Thread-safe. */
@@ -24,9 +26,31 @@ public class CommittedRequests implements OutboxReceiver {
     return NAME;
   }
 
-  /** The subject of a callback existed at its request, so it can only have expired since. */
   @Override
-  public void receive(String subject, String id, byte[] message) {
-    var _ = gateways.deliver(List.of(new Letter(subject, id, message)));
+  public String destinationOf(String subject) {
+    return JobIds.queueIn(subject);
+  }
+
+  /**
+   * The requests share an exchange with the queue, except while it has the earlier format, which takes the context from the thread.
+   * The subject of a callback existed at its request, so it can only have expired since.
+   */
+  @Override
+  public void receive(List<? extends Message> messages) {
+    String queue = destinationOf(messages.getFirst().subject());
+    List<Request> requests = new ArrayList<>();
+    for (Message each : messages) {
+      List<Letter> letter = List.of(new Letter(each.subject(), each.id(), each.content()));
+      each.runInContext(() -> {
+        if (requests.isEmpty() && !gateways.of(queue).isMigrated()) {
+          var _ = gateways.deliver(letter);
+        } else {
+          requests.addAll(gateways.requestsIn(letter));
+        }
+      });
+    }
+    if (!requests.isEmpty()) {
+      var _ = gateways.carryOut(queue, requests);
+    }
   }
 }

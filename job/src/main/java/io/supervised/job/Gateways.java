@@ -12,7 +12,6 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** <b>Internal:</b> the ways of this node to all queues. It needs no handler. Thread-safe. */
@@ -77,10 +77,20 @@ public class Gateways implements QueueOwner.Retention {
    * @return those with a callback whose subject does not exist
    */
   List<Letter> deliver(List<Letter> letters) {
-    String queue = JobIds.queueIn(letters.getFirst().subject());
+    List<Request> requests = requestsIn(letters);
+    List<Answer> answers = carryOut(JobIds.queueIn(letters.getFirst().subject()), requests);
+    return IntStream.range(0, letters.size())
+        .filter(at ->
+            answers.get(at) == Answer.Plain.UNKNOWN && requests.get(at) instanceof Request.Listen)
+        .mapToObj(letters::get)
+        .toList();
+  }
+
+  /** The requests get the context of this thread. All letters must be for one queue. */
+  List<Request> requestsIn(List<Letter> letters) {
     Postings postings = postings();
-    List<String> context = postings.context(queue);
-    List<Request> requests = letters.stream()
+    List<String> context = postings.context(JobIds.queueIn(letters.getFirst().subject()));
+    return letters.stream()
         .map(each -> postings.request(
             JobIds.parse(each.subject()),
             postings.decode(each.message()),
@@ -88,19 +98,19 @@ public class Gateways implements QueueOwner.Retention {
             context,
             JobQueue.UNLIMITED))
         .toList();
-    List<Answer> answers = of(queue).ask(requests);
-    List<Letter> early = new ArrayList<>();
+  }
+
+  /** No caller waits for a committed request, so a refusal is logged. */
+  List<Answer> carryOut(String queue, List<Request> committed) {
+    List<Answer> answers = of(queue).ask(committed);
     for (int at = 0; at < answers.size(); at++) {
       if (answers.get(at) instanceof Answer.OtherSize other
-          && requests.get(at) instanceof Request.Open open) {
+          && committed.get(at) instanceof Request.Open open) {
         Messages.logBatchNotOpened(Messages.otherBatchSize(
             JobIds.describe(queue, open.subject()), other.size(), open.size()));
-      } else if (answers.get(at) == Answer.Plain.UNKNOWN
-          && requests.get(at) instanceof Request.Listen) {
-        early.add(letters.get(at));
       }
     }
-    return early;
+    return answers;
   }
 
   /** The key that sets it is that of the entities of the earlier format. */

@@ -85,7 +85,7 @@ final class QueueGateway {
     return new Migration(supervisor, name(), owner);
   }
 
-  private boolean isMigrated() {
+  boolean isMigrated() {
     return new Migrated(node.lastRestore()).equals(migrated);
   }
 

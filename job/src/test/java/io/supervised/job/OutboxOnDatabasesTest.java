@@ -73,9 +73,31 @@ class OutboxOnDatabasesTest {
       assertThat(nodes.get(0).supervisor().entities(Shop.Delivery.class).count())
           .isEqualTo(ORDERS * 2 / 5);
       assertThat(shop.runs).containsExactlyInAnyOrderElementsOf(expected);
+      handsOverLargeAndManyRows(shop, nodes.getFirst());
     } finally {
       requests.shutdownNow();
     }
+  }
+
+  /** A shared query leaves out a large row, and all subjects if one has very many rows. */
+  private static void handsOverLargeAndManyRows(Shop shop, Application node) throws Exception {
+    WorkQueue<String, String> queue = Shop.confirmations(node);
+    String large = "large ".repeat(5_000);
+    commit(() -> {
+      queue.submit("small", "small");
+      queue.submit("large", large);
+    });
+    shop.awaitEmptyOutbox();
+    commit(() -> {
+      queue.submit("beside", "beside");
+      IntStream.range(0, 300).forEach(number -> queue.submit("often", "input " + number));
+    });
+    shop.awaitEmptyOutbox();
+
+    assertThat(Shop.resultOf(queue.job("small"))).isEqualTo("confirmed small");
+    assertThat(Shop.resultOf(queue.job("large"))).isEqualTo("confirmed " + large);
+    assertThat(Shop.resultOf(queue.job("beside"))).isEqualTo("confirmed beside");
+    assertThat(Shop.resultOf(queue.job("often"))).isEqualTo("confirmed input 0");
   }
 
   private static boolean isCommitted(int number) {

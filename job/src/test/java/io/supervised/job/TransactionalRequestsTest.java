@@ -187,6 +187,31 @@ class TransactionalRequestsTest {
   }
 
   @Test
+  void jobs_that_are_handed_over_together_keep_their_own_users() throws Exception {
+    List<Run> expected = IntStream.range(0, 200)
+        .mapToObj(
+            number -> new Run("shared " + number, false, number % 3 == 0 ? "" : "user " + number))
+        .toList();
+
+    commit(() -> {
+      for (Run run : expected) {
+        Runnable submit = () -> confirmations(a).submit(run.order(), run.order());
+        if (run.user().isEmpty()) {
+          submit.run();
+        } else {
+          a.get(CallerIdentity.class).runAs(run.user(), Set.of(), submit::run);
+        }
+      }
+    });
+
+    await().atMost(SOON).until(() -> shop.runs.containsAll(expected));
+    shop.awaitEmptyOutbox();
+    assertThat(shop.runs)
+        .filteredOn(run -> run.order().startsWith("shared "))
+        .containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  @Test
   void a_job_of_a_transaction_that_does_not_commit_never_exists() throws Exception {
     rollBack(() -> shop.order(a, "rolled-back"));
     rollBack(() -> {

@@ -38,7 +38,11 @@ public class CommittedRequests implements OutboxReceiver {
   }
 
   @Override
-  public void receive(String subject, String id, byte[] message) {
+  public void receive(List<? extends Message> messages) {
+    messages.forEach(each -> each.runInContext(() -> carryOut(each.subject(), each.content())));
+  }
+
+  private void carryOut(String subject, byte[] message) {
     String[] typeAndId = subject.split("/", 2);
     Class<?> type = supervisor.entityTypes().get(typeAndId[0]);
     if (type == null) {

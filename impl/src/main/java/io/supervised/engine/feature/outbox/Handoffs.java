@@ -6,9 +6,12 @@ import io.supervised.engine.registry.store.backend.OutboxRows;
 import io.supervised.engine.registry.store.backend.OutboxRows.Page;
 import io.supervised.engine.registry.store.backend.OutboxRows.Row;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -16,14 +19,18 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the committed rows of subjects to their receivers, and deletes them. It always reads the rows from the table,
- * because a transaction manager can report a commit that the database has rolled back. Thread-safe.
+ * because a transaction manager can report a commit that the database has rolled back. Subjects that are due at once share a query,
+ * and those with one destination also a call of their receiver. Thread-safe.
  */
 final class Handoffs {
+
+  /** The most subjects that share a query. */
+  static final int SUBJECTS_PER_READ = 100;
 
   private static final int THREADS = 32;
   private static final long IDLE_SECONDS = 10;
@@ -31,7 +38,16 @@ final class Handoffs {
   /** Further subjects wait in the table. */
   private static final int MAX_SUBJECTS = 10_000;
 
-  /** A subject that has a task, or waits for its turn in a lane. */
+  /** Carries out the messages in rows. */
+  interface Receiver {
+
+    /** Rows with equal destinations may be received together. It must not throw. */
+    Object destinationOf(Row row);
+
+    void receive(List<Row> rows);
+  }
+
+  /** A subject that is due, is being handed over, or waits for its turn in a lane. */
   private static final class Subject {
     @Nullable
     String lane;
@@ -47,14 +63,20 @@ final class Handoffs {
 
   private final OutboxRows table;
   private final GroupedDeletion deletion;
-  private final Consumer<Row> receiver;
+  private final Receiver receiver;
   private final ThreadPoolExecutor threads;
   private final Map<String, Subject> subjects = new HashMap<>();
 
-  /** The subjects of each lane, of which only the first has a task. */
+  /** The subjects of each lane, of which only the first has its turn. */
   private final Map<String, Queue<String>> lanes = new HashMap<>();
 
-  Handoffs(OutboxRows table, Consumer<Row> receiver, ThreadFactory factory) {
+  /** The subjects whose next pass may begin. */
+  private final Queue<String> due = new ArrayDeque<>();
+
+  /** Whether a task reads, or will read, the rows of due subjects. */
+  private boolean reading;
+
+  Handoffs(OutboxRows table, Receiver receiver, ThreadFactory factory) {
     this.table = table;
     this.deletion = new GroupedDeletion(table);
     this.receiver = receiver;
@@ -78,7 +100,7 @@ final class Handoffs {
         return CompletableFuture.failedFuture(OutboxLog.LOG.overloaded(MAX_SUBJECTS));
       }
       if (lane == null || !lanes.containsKey(lane)) {
-        threads.execute(() -> work(key));
+        makeDue(key);
       }
       if (lane != null) {
         lanes.computeIfAbsent(lane, first -> new ArrayDeque<>()).add(key);
@@ -103,29 +125,138 @@ final class Handoffs {
     return subjects.isEmpty();
   }
 
-  private void work(String key) {
-    for (CompletableFuture<Void> pass = begin(key); pass != null; pass = begin(key)) {
-      try {
-        handOver(key);
-        pass.complete(null);
-      } catch (Exception | Error failed) {
-        pass.completeExceptionally(failed);
+  private void makeDue(String key) {
+    due.add(key);
+    readSoon();
+  }
+
+  /** The read waits behind the earlier deliveries, so at most one result of a query waits for threads. */
+  private void readSoon() {
+    if (!reading && !due.isEmpty()) {
+      reading = true;
+      execute(this::readDue);
+    }
+  }
+
+  private synchronized void execute(Runnable task) {
+    if (!threads.isShutdown()) {
+      threads.execute(task);
+    }
+  }
+
+  private void readDue() {
+    List<String> keys = beginPasses();
+    try {
+      read(keys).ifPresent(small -> distribute(keys, small));
+    } finally {
+      synchronized (this) {
+        reading = false;
+        readSoon();
       }
     }
   }
 
-  private synchronized @Nullable CompletableFuture<Void> begin(String key) {
+  private Optional<Map<String, List<Row>>> read(List<String> keys) {
+    try {
+      return keys.isEmpty() ? Optional.empty() : Optional.of(table.readSmall(keys));
+    } catch (Exception | Error failed) {
+      keys.forEach(key -> endPass(key, failed));
+      return Optional.empty();
+    }
+  }
+
+  private synchronized List<String> beginPasses() {
+    List<String> keys = new ArrayList<>();
+    while (keys.size() < SUBJECTS_PER_READ && !due.isEmpty()) {
+      keys.add(due.remove());
+      Subject subject = requireNonNull(subjects.get(keys.getLast()));
+      subject.running = subject.next;
+      subject.next = null;
+    }
+    return keys;
+  }
+
+  private void distribute(List<String> keys, Map<String, List<Row>> small) {
+    Map<Object, List<Row>> destinations = new LinkedHashMap<>();
+    for (String key : keys) {
+      List<Row> rows = small.get(key);
+      if (rows == null) {
+        execute(() -> handOverAlone(key));
+      } else if (rows.isEmpty()) {
+        endPass(key, null);
+      } else {
+        destinations
+            .computeIfAbsent(receiver.destinationOf(rows.getFirst()), _ -> new ArrayList<>())
+            .addAll(rows);
+      }
+    }
+    destinations.values().forEach(rows -> execute(() -> handOverTogether(rows)));
+  }
+
+  /** After a failure, each subject is handed over by itself, so that one bad message holds up no other subject. */
+  private void handOverTogether(List<Row> rows) {
+    List<String> keys = rows.stream().map(Row::subject).distinct().toList();
+    try {
+      receiver.receive(rows);
+      deletion.delete(rows);
+    } catch (Exception | Error failed) {
+      OutboxLog.LOG.debug("A shared handoff has failed, and is repeated for each subject", failed);
+      keys.forEach(key -> execute(() -> handOverAlone(key)));
+      return;
+    }
+    keys.forEach(key -> endPass(key, null));
+  }
+
+  private void handOverAlone(String key) {
+    try {
+      Page page;
+      do {
+        page = table.read(key);
+        handOverEach(page.rows());
+      } while (page.hasMore());
+    } catch (Exception | Error failed) {
+      endPass(key, failed);
+      return;
+    }
+    endPass(key, null);
+  }
+
+  private void handOverEach(List<Row> rows) throws Exception {
+    int received = 0;
+    try {
+      for (Row row : rows) {
+        receiver.receive(List.of(row));
+        received++;
+      }
+    } finally {
+      if (received > 0) {
+        deletion.delete(rows.subList(0, received));
+      }
+    }
+  }
+
+  /** The pass completes before its subject is forgotten, so that a node is not idle while a failure is still to be recorded. */
+  private void endPass(String key, @Nullable Throwable failure) {
+    runningPass(key).ifPresent(pass -> {
+      var _ = failure == null ? pass.complete(null) : pass.completeExceptionally(failure);
+    });
+    proceed(key);
+  }
+
+  private synchronized Optional<CompletableFuture<Void>> runningPass(String key) {
+    return Optional.ofNullable(subjects.get(key)).map(subject -> subject.running);
+  }
+
+  private synchronized void proceed(String key) {
     Subject subject = subjects.get(key);
     if (subject == null) {
-      return null; // closed
-    } else if (subject.next == null) {
-      subjects.remove(key);
-      Optional.ofNullable(subject.lane).ifPresent(this::advance);
-      return null;
+      return; // closed
+    } else if (subject.next != null) {
+      makeDue(key);
+      return;
     }
-    subject.running = subject.next;
-    subject.next = null;
-    return subject.running;
+    subjects.remove(key);
+    Optional.ofNullable(subject.lane).ifPresent(this::advance);
   }
 
   private void advance(String lane) {
@@ -135,26 +266,8 @@ final class Handoffs {
     if (next == null) {
       lanes.remove(lane);
     } else {
-      threads.execute(() -> work(next));
+      makeDue(next);
     }
-  }
-
-  private void handOver(String key) throws Exception {
-    Page page;
-    do {
-      page = table.read(key);
-      int received = 0;
-      try {
-        for (Row row : page.rows()) {
-          receiver.accept(row);
-          received++;
-        }
-      } finally {
-        if (received > 0) {
-          deletion.delete(page.rows().subList(0, received));
-        }
-      }
-    } while (page.hasMore());
   }
 
   /** The remaining rows stay in the table, for the sweep of another node or of the next start. */
@@ -164,11 +277,11 @@ final class Handoffs {
       threads.shutdownNow();
       unfinished = List.copyOf(subjects.values());
       subjects.clear();
+      due.clear();
     }
-    for (Subject subject : unfinished) {
-      if (subject.next != null) {
-        subject.next.completeExceptionally(OutboxLog.LOG.stopped());
-      }
-    }
+    unfinished.stream()
+        .flatMap(subject -> Stream.of(subject.running, subject.next))
+        .filter(Objects::nonNull)
+        .forEach(pass -> pass.completeExceptionally(OutboxLog.LOG.stopped()));
   }
 }

@@ -4,8 +4,10 @@ import io.supervised.engine.registry.store.backend.OutboxRows;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The outbox of a test node without a database. It joins no transaction, so rows are inserted after the commit. Thread-safe. */
 final class MemoryRows implements OutboxRows {
@@ -36,6 +38,12 @@ final class MemoryRows implements OutboxRows {
             .sorted(Comparator.comparing(Row::id))
             .toList(),
         false);
+  }
+
+  @Override
+  public synchronized Map<String, List<Row>> readSmall(List<String> wanted) {
+    return wanted.stream()
+        .collect(Collectors.toMap(subject -> subject, subject -> read(subject).rows()));
   }
 
   @Override

@@ -8,16 +8,13 @@ import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.OutboxRows;
-import io.supervised.engine.registry.store.backend.OutboxRows.Row;
 import io.supervised.spi.OutboxReceiver;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -41,7 +38,7 @@ public final class NodeOutbox {
   final Executor callbacks;
 
   private final OutboxContainer container;
-  private final Map<String, OutboxReceiver> receivers;
+
   private final ContextPropagation contexts;
   private final OutboxSweep sweep;
   private volatile boolean prepared;
@@ -58,12 +55,11 @@ public final class NodeOutbox {
       ThreadFactory threads,
       Executor callbacks) {
     this.container = container;
-    this.receivers =
-        receivers.stream().collect(Collectors.toMap(OutboxReceiver::name, Function.identity()));
+
     this.table = table;
     this.callbacks = callbacks;
     this.contexts = contexts;
-    this.handoffs = new Handoffs(table, this::deliver, threads);
+    this.handoffs = new Handoffs(table, new Receivers(receivers, this::runInContext), threads);
     this.sweep = new OutboxSweep(table, handoffs, () -> membership(state.get(), formats));
     this.sender = new OutboxSender(
         table,
@@ -167,16 +163,6 @@ public final class NodeOutbox {
                 .map(member -> member.id().incarnation().toString())
                 .collect(Collectors.toSet()),
             !formats.allows(LEVEL) || now.members().get(0).id().equals(now.id())));
-  }
-
-  private void deliver(Row row) {
-    OutboxMessage message = OutboxMessage.decode(row.content());
-    OutboxReceiver receiver = receivers.get(message.receiver());
-    if (receiver == null) {
-      throw OutboxLog.LOG.noReceiver(message.receiver());
-    }
-    runInContext(
-        message.context(), () -> receiver.receive(message.subject(), row.id(), message.payload()));
   }
 
   void runInContext(List<String> context, Runnable code) {

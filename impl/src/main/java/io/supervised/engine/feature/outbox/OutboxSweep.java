@@ -39,8 +39,8 @@ final class OutboxSweep {
 
   private static final int PAGE_ROWS = 1_000;
 
-  /** Half of the threads of {@link Handoffs}, so that a backlog does not delay new commits. */
-  private static final int CONCURRENT_SUBJECTS = 16;
+  /** One query of {@link Handoffs}, so that a backlog delays new commits only briefly. */
+  private static final int CONCURRENT_SUBJECTS = Handoffs.SUBJECTS_PER_READ;
 
   /**
    * What a sweep needs to know of the cluster.

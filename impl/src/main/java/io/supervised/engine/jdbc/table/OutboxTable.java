@@ -1,24 +1,30 @@
 package io.supervised.engine.jdbc.table;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import io.supervised.engine.jdbc.Dialect;
 import io.supervised.engine.jdbc.SpareConnection;
 import io.supervised.engine.jdbc.Statements;
+import io.supervised.engine.jdbc.Statements.RowReader;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.TransactionRunner;
 import io.supervised.engine.registry.store.backend.OutboxRows;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** The rows of one cluster in {@link Tables#OUTBOX}. Thread-safe. */
@@ -26,6 +32,9 @@ final class OutboxTable implements OutboxRows {
 
   private static final int PAGE_ROWS = 16;
   private static final int PAGE_BYTES = 1 << 20;
+  private static final int SMALL_ROWS = 256;
+  private static final int SMALL_BYTES = 8 << 10;
+  private static final String COLUMNS = "id, node_id, created, subject, ";
   private static final int READING_CONNECTIONS = 2;
 
   private final Supplier<DataSource> dataSource;
@@ -85,32 +94,76 @@ final class OutboxTable implements OutboxRows {
   public boolean has(String subject) throws Exception {
     return shortReads.autoCommitting(
         limit,
-        connection -> Statements.exists(
-            connection,
-            "SELECT id FROM supervised_outbox WHERE cluster_name = ? AND subject = ?",
-            cluster,
-            subject));
+        connection -> !select(connection, "id", List.of(subject), 1, _ -> true).isEmpty());
   }
 
   @Override
   public Page read(String subject) throws Exception {
-    return reading(() -> transactions.autoCommitting(limit, connection -> {
-      String select = "SELECT id, node_id, created, content FROM supervised_outbox"
-          + " WHERE cluster_name = ? AND subject = ? ORDER BY id"
-          + Dialect.of(connection).limit(PAGE_ROWS);
-      try (PreparedStatement query = connection.prepareStatement(select);
-          ResultSet found = Statements.bind(query, List.of(cluster, subject)).executeQuery()) {
-        List<Row> rows = new ArrayList<>();
-        long bytes = 0;
-        while (bytes < PAGE_BYTES && found.next()) {
-          byte[] content = found.getBytes(4);
-          rows.add(
-              new Row(subject, found.getString(1), found.getString(2), found.getLong(3), content));
-          bytes += content.length;
-        }
-        return new Page(rows, rows.size() == PAGE_ROWS || bytes >= PAGE_BYTES);
-      }
-    }));
+    List<Row> rows = reading(() -> transactions.autoCommitting(
+        limit,
+        connection -> select(
+            connection, COLUMNS + "content", List.of(subject), PAGE_ROWS, OutboxTable::rowOf)));
+    int kept = 0;
+    for (long bytes = 0; kept < rows.size() && bytes < PAGE_BYTES; kept++) {
+      bytes += rows.get(kept).content().length;
+    }
+    return new Page(List.copyOf(rows.subList(0, kept)), kept < rows.size() || kept == PAGE_ROWS);
+  }
+
+  @Override
+  public Map<String, List<Row>> readSmall(List<String> subjects) throws Exception {
+    List<Row> rows = reading(() -> transactions.autoCommitting(
+        limit,
+        connection -> select(
+            connection,
+            COLUMNS + "CASE WHEN " + Dialect.of(connection).byteLength("content") + " <= "
+                + SMALL_BYTES + " THEN content END",
+            subjects,
+            SMALL_ROWS,
+            OutboxTable::rowOf)));
+    if (rows.size() == SMALL_ROWS) {
+      return Map.of();
+    }
+    Map<String, List<Row>> small = new HashMap<>();
+    subjects.forEach(subject -> small.put(subject, new ArrayList<>()));
+    rows.forEach(row -> requireNonNull(small.get(row.subject())).add(row));
+    small.values().removeIf(all -> all.stream().anyMatch(row -> row.content().length == 0));
+    return small;
+  }
+
+  /** No stored content is empty, so that stands for one that the query has left out. */
+  private static Row rowOf(ResultSet row) throws SQLException {
+    return new Row(
+        row.getString(4),
+        row.getString(1),
+        row.getString(2),
+        row.getLong(3),
+        requireNonNullElse(row.getBytes(5), new byte[0]));
+  }
+
+  /** The table is nearly always empty, so PostgreSQL would keep a plan that scans it, with all its dead rows. */
+  private <T> List<T> select(
+      Connection connection, String columns, List<String> subjects, int rows, RowReader<T> reader)
+      throws SQLException {
+    Dialect dialect = Dialect.of(connection);
+    String select =
+        "SELECT " + columns + " FROM supervised_outbox WHERE cluster_name = ? AND subject";
+    String first = " ORDER BY id" + dialect.limit(rows);
+    List<T> found = new ArrayList<>();
+    if (dialect == Dialect.POSTGRESQL) {
+      PostgreSqlPlans.query(
+          connection,
+          select + " = ANY (?::text[])" + first,
+          List.of(cluster, subjects.toArray(String[]::new)),
+          row -> found.add(reader.read(row)));
+    } else {
+      EntryTable.query(
+          connection,
+          select + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")" + first,
+          Stream.concat(Stream.of(cluster), subjects.stream()).toList(),
+          row -> found.add(reader.read(row)));
+    }
+    return found;
   }
 
   @Override
@@ -133,16 +186,28 @@ final class OutboxTable implements OutboxRows {
    */
   @Override
   public void delete(List<Row> rows) throws Exception {
-    List<Row> sorted = rows.stream()
-        .sorted(Comparator.comparing(Row::subject).thenComparing(Row::id))
-        .toList();
-    var _ = TransactionRunner.repeatingOnConflict(() -> transactions.autoCommitting(
-        limit,
-        connection -> EntryTable.batch(
-            connection,
-            "DELETE FROM supervised_outbox WHERE cluster_name = ? AND subject = ? AND id = ?",
-            sorted,
-            row -> List.of(cluster, row.subject(), row.id()))));
+    var _ = TransactionRunner.repeatingOnConflict(
+        () -> transactions.autoCommitting(limit, connection -> delete(connection, rows)));
+  }
+
+  private Object delete(Connection connection, List<Row> rows) throws SQLException {
+    String delete = "DELETE FROM supervised_outbox WHERE cluster_name = ? AND subject = ";
+    if (Dialect.of(connection) == Dialect.POSTGRESQL) {
+      return PostgreSqlPlans.update(
+          connection,
+          delete + "ANY (?::text[]) AND subject || id = ANY (?::text[])",
+          List.of(
+              cluster,
+              rows.stream().map(Row::subject).toArray(String[]::new),
+              rows.stream().map(row -> row.subject() + row.id()).toArray(String[]::new)));
+    }
+    return EntryTable.batch(
+        connection,
+        delete + "? AND id = ?",
+        rows.stream()
+            .sorted(Comparator.comparing(Row::subject).thenComparing(Row::id))
+            .toList(),
+        row -> List.of(cluster, row.subject(), row.id()));
   }
 
   private <V> V reading(Callable<V> read) throws Exception {

@@ -2,6 +2,7 @@ package io.supervised.engine.registry.store.backend;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /** The messages that transactions have committed, until they are handed over. Only {@link #insert} joins a transaction. Thread-safe. */
 public interface OutboxRows {
@@ -50,6 +51,12 @@ public interface OutboxRows {
 
   /** Reads committed rows in the order of their ids. */
   Page read(String subject) throws Exception;
+
+  /**
+   * Reads all committed rows of several subjects at once, each in the order of their ids. To bound its memory, it leaves out subjects,
+   * at least those with large rows. A subject without rows has an empty list.
+   */
+  Map<String, List<Row>> readSmall(List<String> subjects) throws Exception;
 
   /** Lists at most {@code limit} committed rows in the order of their subjects, beginning after the given subject. */
   List<Header> listAfter(String subject, int limit) throws Exception;
