@@ -45,7 +45,9 @@ class CombinationTest {
 
   @BeforeEach
   void open_the_pool(@TempDir Path folder) {
-    pool = new SeedPool(Integer.getInteger("combination.jvms", 3), folder);
+    // A cluster with less than a processor misses its deadlines without any disturbance.
+    int jvms = Math.min(3, Runtime.getRuntime().availableProcessors());
+    pool = new SeedPool(Integer.getInteger("combination.jvms", jvms), folder);
   }
 
   @TestFactory

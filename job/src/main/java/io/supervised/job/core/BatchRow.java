@@ -19,6 +19,9 @@ final class BatchRow {
   int failed;
   int cancelled;
 
+  /** The further jobs that count as cancelled, but that the {@link BatchSweep} has not reached. */
+  int unswept;
+
   /** From when its retention counts; 0 until it is done. */
   long retainedFrom;
 
@@ -49,7 +52,7 @@ final class BatchRow {
   }
 
   Answer.BatchView view() {
-    return new Answer.BatchView(size, succeeded, failed, cancelled);
+    return new Answer.BatchView(size, succeeded, failed, cancelled + unswept);
   }
 
   byte[] encode() {
@@ -63,6 +66,7 @@ final class BatchRow {
         .number(cancelled)
         .number(retainedFrom)
         .number(callbacks)
+        .number(unswept)
         .toBytes();
   }
 
@@ -77,6 +81,7 @@ final class BatchRow {
     batch.cancelled = in.integer();
     batch.retainedFrom = in.number();
     batch.callbacks = in.number();
+    batch.unswept = in.integer();
     return batch;
   }
 }

@@ -67,22 +67,33 @@ final class BatchTable {
       batch.count(before, -1);
     }
     batch.count(job.status, 1);
+    if (batch.unswept > 0 && job.status.isFinal() && BatchSweep.cancels(state, job)) {
+      batch.unswept--;
+    }
     save(batch);
   }
 
+  /** Counts all unfinished jobs as cancelled, and has them swept. */
+  void cancel(BatchRow batch) {
+    new BatchSweep(batch.id, batch.number, state.stamp(), 0).save(state);
+    batch.unswept = batch.size - batch.succeeded - batch.failed - batch.cancelled;
+    save(batch);
+  }
+
+  /** The retention waits for the sweep, which an expiry would end while jobs can still run. */
   void save(BatchRow batch) {
     boolean done = batch.view().isDone();
-    if (done && batch.retainedFrom == 0) {
+    if (done && batch.unswept == 0 && batch.retainedFrom == 0) {
       batch.retainedFrom = state.now + (batch.failed > 0 ? JobTable.FAILURE_RETENTION : 0);
       state.rows.put(endOf(batch), new Output().text(batch.id).toBytes());
       state.expiresBy(batch.retainedFrom + state.retention);
-      state.watches.ended(Subject.batch(batch.id));
     } else if (!done && batch.retainedFrom != 0) {
       state.rows.delete(endOf(batch));
       batch.retainedFrom = 0;
     }
     if (done) {
       batch.callbacks = callbacks.fire(batch.callbacks);
+      state.watches.ended(Subject.batch(batch.id));
     }
     state.rows.put(Keys.BATCH + batch.id, batch.encode());
   }

@@ -221,7 +221,7 @@ final class Commands {
     } else if (batch.view().isDone()) {
       return Done.ALONE;
     }
-    new BatchSweep(batch.id, batch.number, state.stamp(), 0).save(state);
+    batches.cancel(batch);
     List<Permit> permits = workers.permits().stream()
         .filter(permit -> permit.batch == batch.number)
         .toList();

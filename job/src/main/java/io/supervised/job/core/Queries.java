@@ -67,7 +67,9 @@ final class Queries {
   Answer lookFrom(Subject first) {
     List<JobView> views = new ArrayList<>();
     for (int size = 0; size < answerSize; size += Answer.sizeOf(views.getLast())) {
-      JobRow job = jobs.find(new Subject(first.id(), first.index() + views.size()));
+      JobRow job = views.isEmpty()
+          ? jobs.findOrWithdraw(first)
+          : jobs.find(new Subject(first.id(), first.index() + views.size()));
       if (job == null) {
         break;
       }

@@ -78,6 +78,7 @@ public final class Repair {
     batch.succeeded = 0;
     batch.failed = 0;
     batch.cancelled = 0;
+    batch.unswept = 0;
     batches.put(batch.number, batch);
   }
 

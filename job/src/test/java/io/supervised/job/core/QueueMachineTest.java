@@ -9,6 +9,7 @@ import io.supervised.job.core.Answer.Plain;
 import io.supervised.job.core.Exchange.Event;
 import io.supervised.job.core.Reply.Grant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongFunction;
@@ -136,6 +137,42 @@ class QueueMachineTest {
     join(ONE_PER_NODE);
 
     assertThat(submit("2", Request.Place.NO_KEY, 0, 3)).isEqualTo(Plain.CREATED);
+  }
+
+  @Test
+  void a_cancelled_batch_is_done_at_once_and_expires_only_after_its_sweep() {
+    Subject batch = Subject.batch("large");
+    Request.Place place = new Request.Place(2, Request.Place.NO_KEY, 0, 0);
+    queue.ask(new Request.Open(batch, 500, Limits.NONE));
+    for (int index = 0; index < 400; index++) {
+      queue.ask(new Request.Submit(new Subject("large", index), text(""), place, Limits.NONE));
+    }
+    Request look = new Request.Look(batch, false);
+
+    queue.ask(new Request.Command(batch, Request.Action.CANCEL, "cancel"));
+
+    assertThat(queue.machine.condition().count(Status.WAITING)).isPositive();
+    assertThat(queue.ask(look)).isEqualTo(new Answer.BatchView(500, 0, 0, 500));
+    queue.ask(new Request.Command(new Subject("large", 399), Request.Action.RETRY, "retry"));
+    assertThat(queue.ask(look)).isEqualTo(new Answer.BatchView(500, 0, 0, 499));
+    queue.ask(new Request.Command(batch, Request.Action.CANCEL, "again"));
+    queue.now += 2 * SimulatedQueue.DAY;
+    queue.failOver();
+    queue.catchUp();
+    join(ONE_PER_NODE);
+
+    assertThat(started).isEmpty();
+    assertThat(queue.ask(look)).isEqualTo(new Answer.BatchView(500, 0, 0, 500));
+  }
+
+  @Test
+  void the_stored_row_of_a_batch_opens_with_and_without_unswept_jobs() {
+    HexFormat hex = HexFormat.of();
+
+    assertThat(BatchRow.decode("earlier", hex.parseHex("4f070a090902")).view())
+        .isEqualTo(new Answer.BatchView(9, 0, 0, 2));
+    assertThat(BatchRow.decode("swept", hex.parseHex("cf04070a09090207")).view())
+        .isEqualTo(new Answer.BatchView(9, 0, 0, 9));
   }
 
   @Test

@@ -199,7 +199,6 @@ final class QueueModel {
     }
   }
 
-  /** The numbers of a cancelled batch are exact once the queue has settled. */
   void check(Subject subject, Answer answer, boolean settled) {
     Job job = jobs.get(subject);
     if (answer instanceof Answer.BatchView batch) {
@@ -210,6 +209,8 @@ final class QueueModel {
           .isEqualTo(counts.getOrDefault(Status.SUCCEEDED, 0L).intValue());
       assertThat(batch.failed())
           .isEqualTo(counts.getOrDefault(Status.FAILED, 0L).intValue());
+      assertThat(batch.cancelled())
+          .isEqualTo(counts.getOrDefault(Status.CANCELLED, 0L).intValue());
       assertThat(!settled || batch.isDone()).isTrue();
     } else if (answer instanceof Answer.JobView view) {
       assertThat(view.status().isFinal() ? view.status() : Status.WAITING)

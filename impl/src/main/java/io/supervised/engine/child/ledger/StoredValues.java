@@ -234,7 +234,7 @@ public final class StoredValues {
       StateDocument document = StateDocument.read(stored);
       TreeNode object = objectIn(document.root());
       Name written = object == null ? null : object.shape().type();
-      TreeBinder binder = new TreeBinder(schema, serialization, false);
+      TreeBinder binder = TreeBinder.withOwnPlans(schema, serialization);
       Object value =
           requireNonNull(binder.bind(document.root(), ROOT, List.of(type)).get(0));
       if (object != null && written != null && !type.raw().getName().equals(object.type())) {

@@ -104,7 +104,7 @@ public final class BeanSchema {
     return classes;
   }
 
-  /** The plans for states that are decoded again and again: those that this release has just written, and those that callers read. */
+  /** The plans for what is decoded again and again: messages, the states that this release has just written, and those that callers read. */
   Map<ObjectBinder.PlanKey, ObjectBinder.Plan> ownPlans() {
     return ownPlans;
   }

@@ -8,6 +8,7 @@ import io.supervised.engine.registry.store.backend.OutboxRows.Row;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ final class OutboxSender {
   private Row rowOf(String key, long time, OutboxMessage message) {
     return new Row(
         key,
-        "%016x-%s".formatted(time, UUID.randomUUID()),
+        HexFormat.of().toHexDigits(time) + "-" + UUID.randomUUID(),
         incarnation.get(),
         System.currentTimeMillis(),
         message.encode());
