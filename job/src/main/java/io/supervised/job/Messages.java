@@ -63,7 +63,7 @@ final class Messages {
   static NoSuchChildException absent(Object subject) {
     return new NoSuchChildException(
         "SUPV08908: The " + subject
-            + " was never submitted, has expired, or belongs to a transaction or a call of an entity that has not committed. Check its id, ask after the commit, or wait with whenEnded");
+            + " was never submitted, has expired, or belongs to a transaction or a call of an entity that has not committed. Check its id, ask after the commit, or wait with whenEnded. Only Batch.job finds a job of a batch");
   }
 
   static JobNotActiveException unknown(Object subject) {

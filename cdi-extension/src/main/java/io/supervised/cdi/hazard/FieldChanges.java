@@ -219,7 +219,8 @@ final class FieldChanges {
     } else if (site.step().kind() == Kind.LAMBDA) {
       return Optional.empty();
     } else if (callsContainer(site, ACCESSOR)) {
-      return elementOf(frame, site);
+      // A range of a BitSet is a copy.
+      return site.step().owner().endsWith("BitSet") ? Optional.empty() : elementOf(frame, site);
     }
     return callee(frame, site)
         .flatMap(callee -> common(graph

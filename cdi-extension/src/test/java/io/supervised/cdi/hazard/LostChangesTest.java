@@ -23,6 +23,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -406,6 +407,16 @@ class LostChangesTest {
       List<Integer> copy = new ArrayList<>(readings);
       copy.sort(null);
       return copy;
+    }
+
+    @Keep
+    BitSet seats = new BitSet();
+
+    @ReadOnly
+    int freeSeats() {
+      BitSet row = seats.get(0, 5);
+      row.flip(0, 5);
+      return row.cardinality();
     }
 
     @ReadOnly

@@ -36,8 +36,8 @@ public final class BacklogMeasurement {
       --jobs=1000000      that have ended, and as many that wait
       --store=postgresql  in the production set-up, or directories
       --batch=100000      jobs of a batch; 0 for none
-      --warm-up=45        seconds; its jobs count among the ended ones
-      --seconds=15        of each measurement of the throughput
+      --warm-up=120       seconds; its jobs count among the ended ones
+      --seconds=30        of each measurement of the throughput
       --lease=3000        milliseconds
       --heap=256          of each node, in MB
       --port=27440        of the data grid; the database has the ninth after it
@@ -92,8 +92,8 @@ public final class BacklogMeasurement {
     jobs = options.number("jobs", 1_000_000, SUPPLY);
     inDatabase = options.choice("store", "postgresql", "directories").equals("postgresql");
     batch = options.number("batch", Batch.MAX_SIZE, 0);
-    warmUp = options.number("warm-up", 45, 0);
-    seconds = options.number("seconds", 15, 1);
+    warmUp = options.number("warm-up", 120, 0);
+    seconds = options.number("seconds", 30, 1);
     lease = options.number("lease", 3_000, 500);
     heap = options.number("heap", 256, 64);
     port = options.number("port", 27_440, 1024);
