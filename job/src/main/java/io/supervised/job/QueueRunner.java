@@ -31,7 +31,7 @@ final class QueueRunner implements Reporter {
   /** A slower handler gets no reserve. */
   private static final long FAST_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  private static final int MOST_AHEAD = 250;
+  private static final int MOST_AHEAD = 128;
 
   private record Reserved(Grant grant, long since) {}
 
