@@ -35,6 +35,15 @@ final class OutboxTable implements OutboxRows {
   private static final int SMALL_ROWS = 256;
   private static final int SMALL_BYTES = 8 << 10;
   private static final String COLUMNS = "id, node_id, created, subject, ";
+  private static final String OF_SUBJECT =
+      " FROM supervised_outbox WHERE cluster_name = ? AND subject";
+
+  /** It finds rows as {@link #select} does. Their addresses alone are not unique if an operator has partitioned the table. */
+  private static final String DELETE_ON_POSTGRESQL =
+      "DELETE FROM supervised_outbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid" + OF_SUBJECT
+          + " = hash AND id = message) FROM unnest(?::text[], ?::text[]) wanted(hash, message)))"
+          + " AND id || '' = ANY (?::text[])";
+
   private static final int READING_CONNECTIONS = 2;
 
   private final Supplier<DataSource> dataSource;
@@ -141,25 +150,27 @@ final class OutboxTable implements OutboxRows {
         requireNonNullElse(row.getBytes(5), new byte[0]));
   }
 
-  /** The table is nearly always empty, so PostgreSQL would keep a plan that scans it, with all its dead rows. */
+  /**
+   * The table is nearly always empty, so PostgreSQL would keep a plan that scans all rows of the cluster, even with an index. A
+   * subquery for each subject leaves it no such plan.
+   */
   private <T> List<T> select(
       Connection connection, String columns, List<String> subjects, int rows, RowReader<T> reader)
       throws SQLException {
     Dialect dialect = Dialect.of(connection);
-    String select =
-        "SELECT " + columns + " FROM supervised_outbox WHERE cluster_name = ? AND subject";
     String first = " ORDER BY id" + dialect.limit(rows);
     List<T> found = new ArrayList<>();
     if (dialect == Dialect.POSTGRESQL) {
       PostgreSqlPlans.query(
           connection,
-          select + " = ANY (?::text[])" + first,
-          List.of(cluster, subjects.toArray(String[]::new)),
+          "SELECT " + columns + " FROM unnest(?::text[]) wanted(hash), LATERAL (SELECT *" + OF_SUBJECT
+              + " = hash OFFSET 0) found" + first,
+          List.of(subjects.toArray(String[]::new), cluster),
           row -> found.add(reader.read(row)));
     } else {
       EntryTable.query(
           connection,
-          select + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")" + first,
+          "SELECT " + columns + OF_SUBJECT + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")" + first,
           Stream.concat(Stream.of(cluster), subjects.stream()).toList(),
           row -> found.add(reader.read(row)));
     }
@@ -191,19 +202,15 @@ final class OutboxTable implements OutboxRows {
   }
 
   private Object delete(Connection connection, List<Row> rows) throws SQLException {
-    String delete = "DELETE FROM supervised_outbox WHERE cluster_name = ? AND subject = ";
     if (Dialect.of(connection) == Dialect.POSTGRESQL) {
+      String[] subjects = rows.stream().map(Row::subject).toArray(String[]::new);
+      String[] ids = rows.stream().map(Row::id).toArray(String[]::new);
       return PostgreSqlPlans.update(
-          connection,
-          delete + "ANY (?::text[]) AND subject || id = ANY (?::text[])",
-          List.of(
-              cluster,
-              rows.stream().map(Row::subject).toArray(String[]::new),
-              rows.stream().map(row -> row.subject() + row.id()).toArray(String[]::new)));
+          connection, DELETE_ON_POSTGRESQL, List.of(cluster, subjects, ids, ids));
     }
     return EntryTable.batch(
         connection,
-        delete + "? AND id = ?",
+        "DELETE" + OF_SUBJECT + " = ? AND id = ?",
         rows.stream()
             .sorted(Comparator.comparing(Row::subject).thenComparing(Row::id))
             .toList(),
