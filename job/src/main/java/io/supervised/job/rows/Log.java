@@ -65,8 +65,10 @@ final class Log {
 
   /** Passes on the changes of all slots in their order, and the exception for each that is lost. */
   void replay(Consumer<Change> changes, Consumer<LostPageException> lost) {
+    ReadAhead slots =
+        new ReadAhead(host, LongStream.range(from, to).mapToObj(Log::nameOf).toList());
     for (long slot = from; slot < to; slot++) {
-      Page page = Page.decode(Long.toString(slot), host.store().read(nameOf(slot)));
+      Page page = Page.decode(Long.toString(slot), slots.read(nameOf(slot)));
       if (page == null) {
         lost.accept(new LostPageException(nameOf(slot), KeyRange.ALL));
       } else {
