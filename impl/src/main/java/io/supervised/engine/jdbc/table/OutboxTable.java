@@ -163,14 +163,15 @@ final class OutboxTable implements OutboxRows {
     if (dialect == Dialect.POSTGRESQL) {
       PostgreSqlPlans.query(
           connection,
-          "SELECT " + columns + " FROM unnest(?::text[]) wanted(hash), LATERAL (SELECT *" + OF_SUBJECT
-              + " = hash OFFSET 0) found" + first,
+          "SELECT " + columns + " FROM unnest(?::text[]) wanted(hash), LATERAL (SELECT *"
+              + OF_SUBJECT + " = hash OFFSET 0) found" + first,
           List.of(subjects.toArray(String[]::new), cluster),
           row -> found.add(reader.read(row)));
     } else {
       EntryTable.query(
           connection,
-          "SELECT " + columns + OF_SUBJECT + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")" + first,
+          "SELECT " + columns + OF_SUBJECT + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")"
+              + first,
           Stream.concat(Stream.of(cluster), subjects.stream()).toList(),
           row -> found.add(reader.read(row)));
     }
