@@ -130,10 +130,10 @@ final class OutboxTable implements OutboxRows {
             subjects,
             SMALL_ROWS,
             OutboxTable::rowOf)));
-    if (rows.size() == SMALL_ROWS) {
-      return Map.of();
-    }
     Map<String, List<Row>> small = new HashMap<>();
+    if (rows.size() == SMALL_ROWS) {
+      return small; // any subject may have further rows
+    }
     subjects.forEach(subject -> small.put(subject, new ArrayList<>()));
     rows.forEach(row -> requireNonNull(small.get(row.subject())).add(row));
     small.values().removeIf(all -> all.stream().anyMatch(row -> row.content().length == 0));
