@@ -6,6 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Marks a library's stereotype with which applications declare a class that implements a {@link Handler} interface. The
@@ -30,8 +32,9 @@ public @interface DeclaresHandler {
      * Finds all mistakes.
      *
      * @param declared the classes with the stereotype, by name. They need not implement the library's interface.
+     * @param settings gives the value of a configuration key, which then counts as known, and is available from {@link Handlers#setting}
      * @return one message for each mistake. Any message fails the deployment, which lists them with its other findings.
      */
-    List<String> problems(List<Class<?>> declared);
+    List<String> problems(List<Class<?>> declared, Function<String, Optional<String>> settings);
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.spi;
 
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,13 @@ public interface Handlers {
    * @param stereotype an annotation with {@link DeclaresHandler}
    */
   List<Class<?>> declaredBy(Class<? extends Annotation> stereotype);
+
+  /**
+   * {@return the value that a configuration key had at the deployment} It is empty for a key that no {@link DeclaresHandler.Rules} has read.
+   *
+   * @param key with its prefix
+   */
+  Optional<String> setting(String key);
 
   /**
    * {@return the class of the bean that serves a handler} It may be a subclass, such as an alternative in another module.

@@ -12,11 +12,13 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Gives libraries the instances of the beans that the deployment has chosen for their handlers. Thread-safe. */
 record HandlerInstances(
     Map<Class<?>, Chosen> chosen,
+    Map<String, Optional<String>> settings,
     BeanManager container,
     ContainerAdapter adapter,
     ApplicationContexts contexts)
@@ -27,6 +29,11 @@ record HandlerInstances(
     return chosen.keySet().stream()
         .filter(type -> type.isAnnotationPresent(stereotype))
         .toList();
+  }
+
+  @Override
+  public Optional<String> setting(String key) {
+    return settings.getOrDefault(key, Optional.empty());
   }
 
   @Override

@@ -39,6 +39,7 @@ import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.lang.annotation.Annotation;
 import java.security.Principal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,12 +191,12 @@ public final class SupervisedRuntime {
       configuration = config.withDefaultStore(configuration);
       config.checkDiscoveryInPod();
     }
-    config.checkUnknownKeys();
-    configuration = config.withSettings(configuration);
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
     problems.addAll(adapterProblems);
-    problems.addAll(resolveHandlers(container));
+    problems.addAll(resolveHandlers(container, config));
+    config.checkUnknownKeys();
+    configuration = config.withSettings(configuration);
     problems.addAll(calls.define(configured, handlers));
     problems.addAll(deployment.units().problems(configuration.ownership().available()));
     configuration = configuration.with(configuration
@@ -237,10 +238,13 @@ public final class SupervisedRuntime {
             () -> deployment.libraries().instancesOf(LockCatalog.class, container));
   }
 
-  private List<String> resolveHandlers(BeanManager container) {
+  private List<String> resolveHandlers(BeanManager container, ConfigReader config) {
     HandlerBeans declared = deployment.libraries().declared();
-    List<String> problems = declared.resolve(container, deployment::isSupervised);
-    declaredHandlers = new HandlerInstances(declared.chosen(), container, adapter, contexts);
+    Map<String, Optional<String>> settings = new HashMap<>();
+    List<String> problems = declared.resolve(
+        container, deployment::isSupervised, key -> settings.computeIfAbsent(key, config::value));
+    declaredHandlers =
+        new HandlerInstances(declared.chosen(), Map.copyOf(settings), container, adapter, contexts);
     List<Class<?>> types = declared.chosen().values().stream()
         .<Class<?>>map(HandlerBeans.Chosen::type)
         .distinct()

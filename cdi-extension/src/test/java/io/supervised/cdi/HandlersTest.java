@@ -36,10 +36,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.naming.InitialContext;
@@ -64,7 +66,8 @@ class HandlersTest {
 
   static class OnlyTasks implements DeclaresHandler.Rules {
     @Override
-    public List<String> problems(List<Class<?>> declared) {
+    public List<String> problems(
+        List<Class<?>> declared, Function<String, Optional<String>> settings) {
       return declared.stream()
           .filter(type -> !Task.class.isAssignableFrom(type))
           .map(type -> "no task: " + type.getName())

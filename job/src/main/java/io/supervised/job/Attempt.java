@@ -60,6 +60,9 @@ final class Attempt implements JobContext {
   /** Whether the handler has learned that its node stops, so that its result may be incomplete. */
   private volatile boolean toldToStop;
 
+  /** Null unless the handler has postponed its job. */
+  private volatile @Nullable Duration postponement;
+
   /** Null unless the handler runs. */
   private @Nullable Thread thread;
 
@@ -200,9 +203,12 @@ final class Attempt implements JobContext {
       thrown = failed;
     }
     Interruption cause = leaveHandler();
+    Duration delay = postponement;
 
     if (cause == Interruption.ABANDONED) {
       return verdict(AttemptResult.ABANDONED, Event.STOPPED, null, Duration.ZERO);
+    } else if (delay != null) {
+      return verdict(AttemptResult.POSTPONED, Event.POSTPONED, null, delay);
     } else if (cause == Interruption.TIMEOUT) {
       String reason = AttemptMessages.timedOut(requireNonNull(queue.timeout()));
       return failed(reason, thrown == null ? new TimeoutException() : thrown, false);
@@ -268,7 +274,7 @@ final class Attempt implements JobContext {
   }
 
   private Notice failed(String reason, Throwable thrown, boolean permanent) {
-    if (permanent || attempt() >= queue.maxAttempts()) {
+    if (permanent || isLastAttempt()) {
       log().failedForGood(reason, thrown);
       return verdict(
           AttemptResult.FAILED,
@@ -314,7 +320,7 @@ final class Attempt implements JobContext {
 
   /** Whether the result is discarded, so that the handler must commit nothing further. */
   private boolean hasEnded() {
-    return interruption != null || toldToStop;
+    return interruption != null || toldToStop || postponement != null;
   }
 
   /** Enforces the time limit, ends a probation, and reports a handler that ignores its interrupt. */
@@ -385,6 +391,18 @@ final class Attempt implements JobContext {
   }
 
   @Override
+  public boolean isLastAttempt() {
+    return attempt() >= queue.maxAttempts();
+  }
+
+  @Override
+  public void postpone(Duration delay) {
+    // After the end of the attempt, it would save a handler from its time limit.
+    Postponement.begin(
+        delay, checked -> postponement = interruption == null ? checked : postponement);
+  }
+
+  @Override
   public long fence() {
     return grant.fence();
   }
@@ -399,9 +417,13 @@ final class Attempt implements JobContext {
 
   @Override
   public void progress(int reached) {
+    percent = checkedProgress(reached);
+  }
+
+  static int checkedProgress(int reached) {
     if (reached < 0 || reached > 100) {
       throw AttemptMessages.invalidProgress(reached);
     }
-    percent = reached;
+    return reached;
   }
 }

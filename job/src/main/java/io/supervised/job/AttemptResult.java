@@ -8,7 +8,7 @@ enum AttemptResult {
   FAILED,
   /** Its node has stopped, so the job waits in its old place. */
   STOPPED,
-  /** The node cannot read the input, so the job waits for another release. */
+  /** The handler has postponed the job, or the node cannot read the input, so that the job waits for another release. */
   POSTPONED,
   /** The job was cancelled. */
   ABANDONED

@@ -15,4 +15,14 @@ public final class JobFailure extends RuntimeException {
   public JobFailure(String message) {
     super(message);
   }
+
+  /**
+   * Creates a failure with a cause, which the node logs.
+   *
+   * @param message of which 1,000 characters are recorded; operators can read it
+   * @param cause not recorded with the job
+   */
+  public JobFailure(String message, Throwable cause) {
+    super(message, cause);
+  }
 }

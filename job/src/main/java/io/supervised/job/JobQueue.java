@@ -23,6 +23,8 @@ import java.lang.annotation.Target;
  * <p>Durations are written as in the configuration, such as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code PT10M}, and
  * range from 1 ms to 365 days. An invalid value fails the deployment, as does a handler that cannot work, such as one with an
  * asynchronous result. While two releases with different limits run, the lower ones hold.
+ *
+ * <p>The configuration overrides each member but the name, as in {@code supervised.queue.conversion.per-node=4}.
  */
 @Stereotype
 @DeclaresHandler(QueueDefinition.Check.class)

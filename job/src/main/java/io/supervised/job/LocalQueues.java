@@ -29,14 +29,14 @@ public class LocalQueues {
   private static final Duration POSTPONEMENT_SHOWN = Duration.ofMinutes(5);
 
   /** The clock is that of the worker, which a test may advance. */
-  private record Postponement(Instant time, Supplier<Instant> clock) {}
+  private record Unreadable(Instant time, Supplier<Instant> clock) {}
 
   @Inject
   Handlers handlers;
 
   private final Map<String, QueueDefinition> definitions = new TreeMap<>();
   private final Map<String, Map<AttemptResult, LongAdder>> attempts = new ConcurrentHashMap<>();
-  private final Map<String, Postponement> lastPostponed = new ConcurrentHashMap<>();
+  private final Map<String, Unreadable> lastPostponed = new ConcurrentHashMap<>();
   private final OverdueAttempts overdue = new OverdueAttempts();
 
   /** For the container. */
@@ -51,7 +51,7 @@ public class LocalQueues {
   @PostConstruct
   void readDefinitions() {
     handlers.declaredBy(JobQueue.class).stream()
-        .map(QueueDefinition::of)
+        .map(handler -> QueueDefinition.of(handler, handlers::setting))
         .forEach(queue -> definitions.put(queue.name(), queue));
   }
 
@@ -96,7 +96,7 @@ public class LocalQueues {
   }
 
   void postponed(String queue, Supplier<Instant> clock) {
-    lastPostponed.put(queue, new Postponement(clock.get(), clock));
+    lastPostponed.put(queue, new Unreadable(clock.get(), clock));
   }
 
   /** The problem of a node that has recently met an input which it cannot read. */

@@ -26,6 +26,15 @@ final class Messages {
         + "'. Use " + expected;
   }
 
+  static String invalidSetting(String key, String value, String expected) {
+    return "SUPV08929: The setting " + key + " is '" + value + "'. Use " + expected;
+  }
+
+  static String postponed(Duration delay) {
+    return "SUPV08983: The handler has postponed its job for " + delay
+        + ". Let this exception pass, because the attempt has ended";
+  }
+
   static String notAHandler(Class<?> type) {
     return "SUPV08901: " + type.getName()
         + " has @JobQueue, but cannot run a job. Implement JobHandler";

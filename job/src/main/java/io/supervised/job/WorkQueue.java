@@ -15,6 +15,7 @@ import io.supervised.job.core.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * A queue of jobs, with the options for their submission. It is immutable and thread-safe: each option returns a new one.
  *
  * <p>The methods of a queue, its jobs and its batches throw {@link CallDeniedException} if the user of this thread lacks the
- * roles of the handler, and {@link NotExecutedException} or {@link OutcomeUnknownException} as a call does. Each can be repeated.
+ * roles of the handler, and {@link NotExecutedException} or {@link OutcomeUnknownException} as a call does. Each can be repeated,
+ * except a submission without an id.
  *
  * @param <I> the input of a job
  * @param <R> its result
@@ -32,7 +34,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   /** The maximum length of the id of a job or a batch, in Unicode code points. */
   public static final int MAX_ID_LENGTH = 128;
 
-  private static final Duration LONGEST_DELAY = ChronoUnit.CENTURIES.getDuration();
+  static final Duration LONGEST_DELAY = ChronoUnit.CENTURIES.getDuration();
 
   private final QueueAccess queue;
   private final Placement placement;
@@ -65,6 +67,17 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
     Subject job = Subject.job(JobIds.checked(id));
     queue.submit(job, new Submission(queue.encode(input), placement));
     return new Job<>(queue, job);
+  }
+
+  /**
+   * Submits a job with a new, random id. It commits and fails as {@link #submit(String, Object)} does, but a repetition after an
+   * {@link OutcomeUnknownException} can create a second job. Choose the id yourself where that matters.
+   *
+   * @param input copied now; may be null
+   * @return the new job
+   */
+  public Job<R> submit(I input) {
+    return submit(UUID.randomUUID().toString(), input);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.supervised.job;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
@@ -22,6 +23,7 @@ import jakarta.transaction.Transactional.TxType;
 import jakarta.transaction.UserTransaction;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -237,6 +239,24 @@ class AttemptTransactionsTest {
 
     assertThat(outcomeOf(job)).isEqualTo(JobStatus.SUCCEEDED);
     assertThat(rows.committed()).containsExactly("whole");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_postponed_attempt_commits_nothing_even_if_it_goes_on(Form form) {
+    AtomicBoolean first = new AtomicBoolean(true);
+    Job<Void> job = submit(
+        form.handler(),
+        attempt -> form.run(() -> {
+          rows.insert(first.get() ? "postponed" : "later");
+          if (first.getAndSet(false)) {
+            assertThatThrownBy(() -> attempt.postpone(Duration.ofMillis(1)))
+                .hasMessageStartingWith("SUPV08983");
+          }
+        }));
+
+    assertThat(outcomeOf(job)).isEqualTo(JobStatus.SUCCEEDED);
+    assertThat(rows.committed()).containsExactly("later");
   }
 
   @ParameterizedTest

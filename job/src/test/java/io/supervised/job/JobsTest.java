@@ -32,8 +32,10 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -59,7 +61,8 @@ import org.junit.jupiter.api.Test;
       JobsTest.Checkout.class
     },
     settings = {
-      "supervised.serialization.allow=io.supervised.job.Scripts$Same,io.supervised.job.Scripts$Wide"
+      "supervised.serialization.allow=io.supervised.job.Scripts$Same,io.supervised.job.Scripts$Wide",
+      "supervised.queue.small.capacity=2"
     })
 class JobsTest {
 
@@ -72,7 +75,7 @@ class JobsTest {
   @JobQueue(rate = "1/1h")
   static class Hourly extends Scripted {}
 
-  @JobQueue(capacity = 2)
+  @JobQueue(capacity = 1) // the configuration raises it
   static class Small extends Scripted {}
 
   @JobQueue
@@ -180,6 +183,68 @@ class JobsTest {
     assertThat(scripts.started()).containsExactly("a/b: 1");
     assertThat(job.status()).isEqualTo(JobStatus.SUCCEEDED);
     assertThat(resultOf(queue.submit("null", scripts.returning(null)))).isNull();
+  }
+
+  @Test
+  void each_submission_without_an_id_creates_a_job() {
+    Task task = scripts.returning("same");
+    Job<String> first = queue.submit(task);
+    Job<String> second = queue.submit(task);
+
+    assertThat(resultOf(queue.job(second.id()))).isEqualTo("same");
+    assertThat(scripts.started()).containsExactly(first.id(), second.id());
+  }
+
+  @Test
+  void a_postponed_job_keeps_its_attempts_even_if_its_handler_catches_the_exception() {
+    List<String> seen = new CopyOnWriteArrayList<>();
+    Job<String> job = queue.submit(scripts.task(attempt -> {
+      attempt.postpone(Duration.ZERO);
+      try {
+        attempt.postpone(Duration.ofHours(seen.size() < 4 ? 1 : 0));
+      } catch (RuntimeException swallowed) {
+        seen.add(attempt.attempt() + " " + attempt.isActive());
+        return "discarded";
+      }
+      return "attempt " + attempt.attempt();
+    }));
+
+    cluster.elapse(Duration.ofMinutes(210));
+    assertThat(seen).hasSize(4).containsOnly("1 false");
+    assertThat(job.info().orElseThrow())
+        .returns(JobStatus.SCHEDULED, JobInfo::status)
+        .returns(Optional.empty(), JobInfo::failure);
+    cluster.elapse(Duration.ofHours(1));
+
+    assertThat(resultOf(job)).isEqualTo("attempt 1");
+  }
+
+  @Test
+  void a_postponement_after_the_time_limit_does_not_save_the_attempt() {
+    Job<String> job = node.get(Jobs.class).of(Brief.class).submit(scripts.task(attempt -> {
+      try {
+        new CountDownLatch(1).await();
+      } finally {
+        attempt.postpone(Duration.ofHours(1));
+      }
+      return "unreachable";
+    }));
+
+    assertThatThrownBy(() -> resultOf(job)).hasMessageContaining("SUPV08920");
+  }
+
+  @Test
+  void a_handler_knows_its_last_attempt() {
+    Job<String> job = queue.submit(scripts.task(attempt -> {
+      if (!attempt.isLastAttempt()) {
+        throw new IOException("down");
+      }
+      throw new JobFailure("given up in attempt " + attempt.attempt(), new IOException("down"));
+    }));
+
+    cluster.elapse(Duration.ofMinutes(5));
+
+    assertThat(job.info().orElseThrow().failure()).contains("given up in attempt 3");
   }
 
   @Test

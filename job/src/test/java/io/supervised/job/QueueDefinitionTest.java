@@ -10,6 +10,9 @@ import jakarta.enterprise.inject.spi.DefinitionException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +44,7 @@ class QueueDefinitionTest {
 
   @Test
   void it_reads_the_members() {
-    QueueDefinition queue = QueueDefinition.of(Valid.class);
+    QueueDefinition queue = configured(Valid.class, Map.of());
 
     assertThat(queue.name()).isEqualTo("valid");
     assertThat(queue.limits()).isEqualTo(new Limits(500, 200, JobQueue.UNLIMITED, 5, 1_000_000));
@@ -62,12 +65,71 @@ class QueueDefinitionTest {
         Labels.class
       })
   void it_refuses_an_invalid_member(Class<?> handler) {
-    assertThatThrownBy(() -> QueueDefinition.of(handler)).hasMessageStartingWith("SUPV08900");
+    assertThatThrownBy(() -> configured(handler, Map.of())).hasMessageStartingWith("SUPV08900");
+  }
+
+  private static QueueDefinition configured(Class<?> handler, Map<String, String> settings) {
+    return QueueDefinition.of(
+        handler,
+        key -> Optional.ofNullable(settings.get(key.replace("supervised.queue.valid.", ""))));
+  }
+
+  @Test
+  void the_configuration_overrides_each_member() {
+    Map<String, String> all = Map.of(
+        "concurrency", "8",
+        "per-node", "3",
+        "per-key", "2",
+        "rate", "7 per minute",
+        "required-labels", "gpu, eu",
+        "timeout", "1h",
+        "max-attempts", "4",
+        "backoff", "2s",
+        "max-backoff", "3s",
+        "capacity", "9");
+
+    assertThat(configured(Valid.class, all))
+        .isEqualTo(new QueueDefinition(
+            Valid.class,
+            "valid",
+            new Limits(8, 3, 2, 7, 60_000_000),
+            Set.of("gpu", "eu"),
+            Duration.ofHours(1),
+            4,
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(3),
+            9));
+  }
+
+  @Test
+  void the_configuration_lifts_a_limit() {
+    QueueDefinition queue = configured(
+        Valid.class, Map.of("concurrency", "Unlimited", "rate", "off", "timeout", "OFF"));
+
+    assertThat(queue.limits())
+        .isEqualTo(new Limits(JobQueue.UNLIMITED, 10, JobQueue.UNLIMITED, 0, 0));
+    assertThat(queue.timeout()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "concurrency, 0",
+    "capacity, 9999999999",
+    "per-key, 2.5",
+    "per-node, unlimited",
+    "backoff, off",
+    "timeout, 10",
+    "rate, fast",
+    "required-labels, a b"
+  })
+  void it_names_an_invalid_setting(String key, String value) {
+    assertThatThrownBy(() -> configured(Valid.class, Map.of(key, value)))
+        .hasMessageContainingAll("SUPV08929", "supervised.queue.valid." + key, "'" + value + "'");
   }
 
   private final List<String> problems = new ArrayList<>();
-  private final QueueDefinition.Members members =
-      new QueueDefinition.Members(Valid.class, problems::add);
+  private final QueueMembers members =
+      new QueueMembers(Valid.class, "valid", _ -> Optional.empty(), problems::add);
 
   @ParameterizedTest
   @CsvSource({

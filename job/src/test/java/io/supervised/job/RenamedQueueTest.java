@@ -8,6 +8,7 @@ import io.supervised.Removed;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class RenamedQueueTest {
             new QueueAccess(
                 node.supervisor(),
                 node.get(Gateways.class),
-                QueueDefinition.of(Mailer.class),
+                QueueDefinition.of(Mailer.class, _ -> Optional.empty()),
                 Set.of()),
             Protocol.Placement.USUAL)
         .submit("1", "left");

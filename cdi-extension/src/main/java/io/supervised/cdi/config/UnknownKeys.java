@@ -18,7 +18,8 @@ final class UnknownKeys {
   private static final String PRODUCT = "supervised";
 
   /** The keys below these prefixes continue with a name that the application has chosen. */
-  private static final Set<String> NAMED = Set.of("supervised.bean.", "supervised.supervisors.");
+  private static final Set<String> NAMED =
+      Set.of("supervised.bean.", "supervised.queue.", "supervised.supervisors.");
 
   /** The keys of the store and of the discovery, by the letters that remain if one of their words is omitted. */
   private static final Map<String, String> SHORTENED = Map.of(
@@ -114,7 +115,7 @@ final class UnknownKeys {
     return settings.value(key).isEmpty() && !settings.isMasked(key);
   }
 
-  /** A similar name may be that of a bean or a supervisor which this release or service lacks. */
+  /** A similar name may be that of a bean, a queue or a supervisor which this release or service lacks. */
   private static boolean differsInName(String key, String near) {
     String variable = Variables.of(key);
     return variable.endsWith(Variables.of(near.substring(near.lastIndexOf('.'))))

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,7 +77,9 @@ public final class HandlerBeans {
 
   /** Chooses the beans once all are known, and returns the problems of all handlers. */
   public synchronized List<String> resolve(
-      BeanManager container, Predicate<Class<?>> isSupervised) {
+      BeanManager container,
+      Predicate<Class<?>> isSupervised,
+      Function<String, Optional<String>> settings) {
     List<Class<?>> declared = Stream.concat(
             uninstantiable.stream(), beans.keySet().stream().flatMap(HandlerBeans::declarationsOf))
         .distinct()
@@ -108,9 +111,11 @@ public final class HandlerBeans {
         .flatMap(HandlerBeans::stereotypesOf)
         .distinct()
         .forEach(stereotype -> problems.addAll(rulesOf(stereotype)
-            .problems(declared.stream()
-                .filter(type -> type.isAnnotationPresent(stereotype))
-                .toList())));
+            .problems(
+                declared.stream()
+                    .filter(type -> type.isAnnotationPresent(stereotype))
+                    .toList(),
+                settings)));
     return problems;
   }
 

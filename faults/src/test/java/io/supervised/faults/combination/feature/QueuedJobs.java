@@ -30,10 +30,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * A job books a transfer in a unit with the job's key, and some first attempts fail after that. A job is submitted directly, in a unit
+ * A job books a transfer in a unit with the job's key, and some attempts fail or postpone it after that. A job is submitted directly, in a unit
  * or, with a database, in a transaction. One whose unit or transaction fails, or that is cancelled before its start, books nothing.
  */
 public final class QueuedJobs implements Feature {
@@ -55,6 +56,8 @@ public final class QueuedJobs implements Feature {
       desk.book(job.idempotencyKey(), transfer);
       if (job.attempt() == 1 && transfer.number() % 3 == 0) {
         throw new IOException("the confirmation is lost");
+      } else if (ThreadLocalRandom.current().nextInt(4) == 0) {
+        job.postpone(Duration.ofMillis(20));
       }
       return job.id();
     }
