@@ -198,7 +198,6 @@ public final class SupervisedRuntime {
     config.checkUnknownKeys();
     configuration = config.withSettings(configuration);
     problems.addAll(calls.define(configured, handlers));
-    problems.addAll(deployment.units().problems(configuration.ownership().available()));
     configuration = configuration.with(configuration
         .calls()
         .withAdapters(deployment.valueAdapters().definitions())
@@ -212,6 +211,8 @@ public final class SupervisedRuntime {
         .filter(SupervisedBean::hasTransactionalState)
         .map(bean -> bean.type().getName())
         .toList();
+    problems.addAll(
+        deployment.units().problems(configuration.ownership().available(), transactional));
     Optional<String> store = config.storeDataSource();
     if (store.isPresent()) {
       PersistenceUnits.warnOfSeparateStore(loader, store.get(), transactional);

@@ -67,13 +67,20 @@ public final class UnitBeans {
     return beans.contains(bean);
   }
 
-  /** Returns one message for each mistake; {@code severalOwners} tells whether both sides of a network partition run the children. */
-  public List<String> problems(boolean severalOwners) {
+  /**
+   * Returns one message for each mistake.
+   *
+   * @param severalOwners whether both sides of a network partition run the children
+   * @param transactional the names of the classes whose state commits with their rows, also without the annotation
+   */
+  public List<String> problems(boolean severalOwners, List<String> transactional) {
     List<String> problems = new ArrayList<>();
     for (Class<?> bean : beans) {
       for (Class<?> type : Declarations.typesOf(bean)) {
         for (Method method : type.getDeclaredMethods()) {
-          String objection = method.isSynthetic() ? null : objection(bean, method);
+          String objection = method.isSynthetic()
+              ? null
+              : objection(bean, method, transactional.contains(bean.getName()));
           if (objection != null) {
             problems.add(UnitLog.LOG.misplaced(bean.getName(), method.getName(), objection));
           }
@@ -86,7 +93,7 @@ public final class UnitBeans {
     return problems.stream().distinct().sorted(Comparator.naturalOrder()).toList();
   }
 
-  private static @Nullable String objection(Class<?> bean, Method method) {
+  private static @Nullable String objection(Class<?> bean, Method method, boolean commitsWithRows) {
     if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
       return isAnnotated(method)
           ? "it is private or static. Annotate a method that other beans call"
@@ -98,15 +105,17 @@ public final class UnitBeans {
     }
     return isOrdinary(bean)
         ? objectionInOrdinaryBean(bean, method, declared)
-        : objectionInEntity(bean, method);
+        : objectionInEntity(bean, method, commitsWithRows);
   }
 
-  private static @Nullable String objectionInEntity(Class<?> bean, Method method) {
+  private static @Nullable String objectionInEntity(
+      Class<?> bean, Method method, boolean commitsWithRows) {
     boolean unit = CallMode.of(bean, method).unit();
     if (!unit && isIntercepted(bean, method)) {
       return "an entity needs the annotation itself. Put it on the method or the class";
     }
     if (unit
+        && !commitsWithRows
         && isTransactional(bean, method)
         && Declarations.annotationsIn(bean).noneMatch(TransactionalState.class::isInstance)) {
       return "its @Transactional rows would commit apart from the unit. Add @TransactionalState to the entity";

@@ -227,6 +227,20 @@ class FailedCommitsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_unit_of_an_entity_without_the_annotation_follows_its_rows(boolean committed)
+      throws Exception {
+    Voucher voucher = node.entities(Voucher.class).get(id);
+    assertThat(voucher.payments()).isZero();
+    CommitReport.ROLLBACK.after(ending(committed));
+
+    assertThatThrownBy(voucher::payInUnit);
+
+    assertThat(rows()).isEqualTo(committed ? 1 : 0);
+    assertThat(voucher.payments()).isEqualTo(committed ? 1 : 0);
+  }
+
+  @ParameterizedTest
   @MethodSource("wrongReports")
   void an_interceptor_cannot_hide_the_outcome(CommitReport report, boolean committed)
       throws Exception {
@@ -646,7 +660,13 @@ class FailedCommitsTest {
   }
 
   @SupervisedEntity
-  static class Voucher extends Payable {}
+  static class Voucher extends Payable {
+    @UnitOfWork
+    @Transactional
+    void payInUnit() throws Exception {
+      pay();
+    }
+  }
 
   @SupervisedEntity
   static class SeparateVoucher extends Payable {
