@@ -21,7 +21,7 @@ final class AttemptMessages {
 
   static SerializationException tooLarge(String what, Class<?> type) {
     return new SerializationException(
-        "SUPV08906: The " + what + " of a job, a " + type.getName()
+        "SUPV08906: The " + what + " of a job, a " + type.getTypeName()
             + ", takes more than half of supervised.state.max-size. Store the data elsewhere and pass a reference to it, or raise that limit",
         type.getName(),
         what);
@@ -29,7 +29,7 @@ final class AttemptMessages {
 
   static SerializationException unwritable(String what, Class<?> type, Throwable cause) {
     return new SerializationException(
-        "SUPV08939: The " + what + " of a job, a " + type.getName()
+        "SUPV08939: The " + what + " of a job, a " + type.getTypeName()
             + ", cannot be written. Pass a value that nothing changes meanwhile, and see the cause",
         type.getName(),
         what,
@@ -38,7 +38,7 @@ final class AttemptMessages {
 
   static SerializationException otherType(String what, Class<?> found, Type declared) {
     return new SerializationException(
-        "SUPV08940: The stored " + what + " of the job has a " + found.getName()
+        "SUPV08940: The stored " + what + " of the job has a " + found.getTypeName()
             + ", but the handler of this release declares " + declared.getTypeName()
             + ". Keep the type while such jobs exist, or give the new type a queue of its own",
         found.getName(),
@@ -61,11 +61,9 @@ final class AttemptMessages {
 
   /** If the text of all causes is too long, the outermost and the innermost share the room. */
   static String describe(Throwable printable) {
-    if (printable instanceof JobFailure) {
-      return String.valueOf(printable.getMessage());
-    }
     List<String> chain = Failures.withCauses(printable)
-        .map(cause -> shorten(String.valueOf(cause.toString())))
+        .map(cause -> shorten(
+            String.valueOf(cause instanceof JobFailure ? cause.getMessage() : cause.toString())))
         .toList();
     String whole = String.join(CAUSED_BY, chain);
     if (whole.length() <= MAX_FAILURE_LENGTH || chain.size() == 1) {

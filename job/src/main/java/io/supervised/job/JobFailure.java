@@ -17,10 +17,10 @@ public final class JobFailure extends RuntimeException {
   }
 
   /**
-   * Creates a failure with a cause, which the node logs.
+   * Creates a failure with a cause.
    *
    * @param message of which 1,000 characters are recorded; operators can read it
-   * @param cause not recorded with the job
+   * @param cause its class and message are recorded after that message, and the node logs its stack trace
    */
   public JobFailure(String message, Throwable cause) {
     super(message, cause);

@@ -81,7 +81,7 @@ record QueueMembers(
         value >= 1 && value <= most,
         member,
         annotated,
-        most == JobQueue.UNLIMITED ? "a whole number of at least 1" : "1 to " + most);
+        most == JobQueue.UNLIMITED ? "a whole number of at least 1, or unlimited" : "1 to " + most);
     return Math.clamp(value, 1, most);
   }
 

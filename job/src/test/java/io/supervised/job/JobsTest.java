@@ -244,7 +244,9 @@ class JobsTest {
 
     cluster.elapse(Duration.ofMinutes(5));
 
-    assertThat(job.info().orElseThrow().failure()).contains("given up in attempt 3");
+    assertThat(job.info().orElseThrow().failure().orElseThrow())
+        .startsWith("given up in attempt 3")
+        .endsWith("java.io.IOException: down");
   }
 
   @Test
