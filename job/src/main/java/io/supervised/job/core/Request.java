@@ -15,6 +15,14 @@ public sealed interface Request {
     };
   }
 
+  /** Whether it changes nothing that a caller could notice. */
+  default boolean isRead() {
+    return switch (this) {
+      case Admit _, Look _, LookFrom _, ListJobs _, Sample _, Survey _ -> true;
+      default -> false;
+    };
+  }
+
   /** An estimate of its bytes. */
   default int weight() {
     Value value = value();

@@ -17,7 +17,7 @@ final class PendingRequest {
 
   boolean inFlight;
 
-  /** Whether an exchange that has failed may have carried it out. */
+  /** Whether an exchange that has failed may have carried it out. A read is never in doubt. */
   boolean inDoubt;
 
   PendingRequest(Request request) {

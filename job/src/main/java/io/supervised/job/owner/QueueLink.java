@@ -104,6 +104,7 @@ public final class QueueLink {
   /** Ends the wait for some requests, and returns the exception for their caller. */
   synchronized SupervisedException giveUp(List<PendingRequest> given, Duration deadline) {
     boolean inDoubt = given.stream()
+        .filter(each -> !each.request.isRead())
         .anyMatch(
             each -> each.inFlight || each.inDoubt || each.answer.state() == Future.State.SUCCESS);
     given.forEach(each -> each.answer.cancel(false));
@@ -257,20 +258,21 @@ public final class QueueLink {
     }
   }
 
-  /** A request is repeated while it is in doubt, because that has no further effect. A refusal is passed to its caller. */
+  /** A request is repeated after a lost reply, because that has no further effect. A refusal is passed on unless it is in doubt. */
   private void failed(@Nullable Round round, Throwable failure) {
     boolean refused = failure instanceof NotExecutedException;
+    boolean lost = round != null && !refused;
     List<PendingRequest> concerned;
     synchronized (this) {
       OwnerMessages.logUnreachable(queue, ++failures, failure);
       lastFailure = failure;
       if (round != null) {
-        round.requests().forEach(each -> each.inDoubt |= !refused);
+        round.requests().forEach(each -> each.inDoubt |= lost && !each.request.isRead());
         putBack(round.requests());
       }
       concerned = (round == null ? requests.stream() : round.requests().stream())
-          .filter(
-              each -> !(failure instanceof SupervisedException && (each.inDoubt || each.patient)))
+          .filter(each ->
+              !(failure instanceof SupervisedException && (lost || each.inDoubt || each.patient)))
           .toList();
     }
     waits.replyLost();
