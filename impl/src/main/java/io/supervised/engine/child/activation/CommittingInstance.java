@@ -103,11 +103,11 @@ final class CommittingInstance implements DeliveryContext {
         .invoke(() -> invokeMethod(call));
   }
 
-  /** A handler that returns with the node's interrupt still pending has not dealt with it, and may have left its work undone. */
+  /** A handler or timer that returns with the node's interrupt still pending has not dealt with it, and may have left its work undone. */
   private @Nullable Object invokeMethod(Invocation call)
       throws IllegalAccessException, InvocationTargetException {
     Object result = current.invoke(call.method(), call.arguments());
-    if (call.delivery().background() == Delivery.Background.DELIVERY
+    if (call.delivery().background() != null
         && Thread.currentThread().isInterrupted()
         && child.end().hasInterrupted()) {
       throw new InvocationTargetException(new InterruptedException());

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,28 @@ class ChildTimersTest {
           .atMost(SOON)
           .until(() -> fixture.events.stream().anyMatch(entry -> entry.startsWith("hold")));
       assertThat(fixture.events).contains("hold: nothing ran meanwhile");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_run_remains_due_only_if_it_returns_with_the_interrupt_of_a_stop(boolean keepsInterrupt)
+      throws InterruptedException {
+    CountDownLatch begun = new CountDownLatch(1);
+    try (ChildFixture fixture =
+        ChildFixture.of(Swallowing.class, itself -> new Swallowing(begun, keepsInterrupt))) {
+      fixture.start();
+      begun.await();
+      ChildTimers timers = fixture.running().timers();
+      await().atMost(SOON).until(() -> !timers.dueTimes().isEmpty());
+      Map<String, Long> due = timers.dueTimes();
+
+      fixture.stop();
+
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
+      assertThat(timers.dueTimes().equals(due)).isEqualTo(keepsInterrupt);
     }
   }
 
@@ -191,6 +214,20 @@ class ChildTimersTest {
       startAction.with(self);
       return ChildFixture.instance(new Object(), new CopyOnWriteArrayList<>());
     };
+  }
+
+  record Swallowing(CountDownLatch begun, boolean keepsInterrupt) {
+    @Every("PT0.001S")
+    void tick() {
+      begun.countDown();
+      try {
+        new CountDownLatch(1).await();
+      } catch (InterruptedException stop) {
+        if (keepsInterrupt) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
   }
 
   static class Ticking {
