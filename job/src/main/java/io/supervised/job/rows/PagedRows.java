@@ -2,15 +2,12 @@ package io.supervised.job.rows;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -291,11 +288,6 @@ public final class PagedRows implements Rows {
    * @param repair may change any number of rows. Its argument tells whether a row with some key may be lost or outdated.
    */
   public void acceptLoss(boolean lostSlots, Consumer<Predicate<String>> repair) {
-    Set<String> later = new HashSet<>();
-    if (lostSlots) { // a change after such a slot may depend on it
-      Stream.of(tail, table)
-          .forEach(layer -> layer.changes().forEach(each -> later.add(each.key())));
-    }
     List<KeyRange> lost = new ArrayList<>();
     runs.rewrite(List.of(tail, table), lost::add);
     log.dropBefore(log.to());
@@ -303,8 +295,8 @@ public final class PagedRows implements Rows {
     table = new HeapLayer();
     tail = new HeapLayer();
     gaps = new Gaps();
-    repair.accept(
-        key -> later.contains(key) || lost.stream().anyMatch(range -> range.contains(key)));
+    // A lost slot may have changed or deleted any row.
+    repair.accept(key -> lostSlots || lost.stream().anyMatch(range -> range.contains(key)));
     runs.flushNow(tail);
     tail = new HeapLayer();
   }
