@@ -72,12 +72,25 @@ class RepairTest {
     }
   }
 
+  /** It ends permits that only a run has, so no later slot tells that they are in doubt. */
+  private static String firstSlotOfLog() {
+    SimulatedQueue queue = new Run().queue;
+    queue.owner.pages.keySet().removeIf(page -> page.startsWith("log/"));
+    List<LostPageException> slots = new ArrayList<>();
+    var _ = queue.owner.open(queue.now / 1_000, slots::add);
+    return slots.getFirst().page();
+  }
+
   @Test
   void after_any_loss_the_queue_finishes_and_expires_with_right_counts() {
     List<String> pages = List.copyOf(new Run().queue.owner.pages.keySet());
     List<String> chosen = new ArrayList<>(pages);
     Collections.shuffle(chosen, new Random(1));
-    for (String page : chosen.subList(0, Math.min(pages.size(), SimulationSize.of(pages.size())))) {
+    chosen
+        .subList(Math.min(pages.size(), SimulationSize.of(pages.size())), pages.size())
+        .clear();
+    chosen.add(firstSlotOfLog());
+    for (String page : chosen) {
       Run run = new Run();
       run.queue.owner.pages.remove(page);
       // Their permits may be lost, so they may run again.
