@@ -569,6 +569,7 @@
       <modules>
         <module>benchmarks</module>
         <module>examples/archetype</module>
+        <module>examples/catalog-service</module>
         <module>examples/order-service</module>
       </modules>
       <properties>

@@ -3,6 +3,7 @@ updates:
   - package-ecosystem: maven
     directories:
       - /
+      - /examples/catalog-service
       - /examples/order-service
       - /examples/quarkus
       - /tck/src/quarkus

@@ -42,6 +42,7 @@
             <includes>
               <include>src/**/*.java</include>
               <!-- these have no parent from which to inherit the formatter -->
+              <include>catalog-service/src/**/*.java</include>
               <include>order-service/src/**/*.java</include>
               <include>quarkus/src/**/*.java</include>
             </includes>

@@ -33,7 +33,7 @@ public @interface DeliveryPolicy {
   /** {@return the delay after the first failed attempt} It doubles with each further one. */
   String backoff() default "1s";
 
-  /** {@return the limit up to which the backoff doubles} */
+  /** {@return the limit up to which the backoff doubles} Within it, each delay is longer by a random share of up to a quarter. */
   String maxBackoff() default "5m";
 
   /** {@return the number of undelivered messages that a child may have for one receiver, at least 1} */

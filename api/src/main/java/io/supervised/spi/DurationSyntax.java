@@ -1,12 +1,15 @@
 package io.supervised.spi;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,6 +64,37 @@ public final class DurationSyntax {
       return Duration.ofNanos(nanos.longValueExact());
     } catch (ArithmeticException outOfRange) {
       throw new DateTimeParseException("The duration is out of range", text, 0, outOfRange);
+    }
+  }
+
+  /**
+   * {@return a duration without rounding, such as {@code 500ms}, {@code 1.5s} or {@code 1m 6s}}
+   *
+   * @param duration any
+   */
+  public static String format(Duration duration) {
+    BigDecimal signed =
+        BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9));
+    BigDecimal seconds = signed.abs();
+    StringJoiner parts =
+        new StringJoiner(" ", signed.signum() < 0 ? "-" : "", "").setEmptyValue("0s");
+    if (seconds.compareTo(BigDecimal.ONE) < 0) {
+      addPart(parts, seconds.movePointRight(3), "ms");
+      return parts.toString();
+    }
+    for (String unit : List.of("d", "h", "m")) {
+      BigDecimal length = BigDecimal.valueOf(parse("1" + unit).toSeconds());
+      BigDecimal whole = seconds.divide(length, 0, RoundingMode.DOWN);
+      addPart(parts, whole, unit);
+      seconds = seconds.subtract(whole.multiply(length));
+    }
+    addPart(parts, seconds, "s");
+    return parts.toString();
+  }
+
+  private static void addPart(StringJoiner parts, BigDecimal amount, String unit) {
+    if (amount.signum() != 0) {
+      parts.add(amount.stripTrailingZeros().toPlainString() + unit);
     }
   }
 }

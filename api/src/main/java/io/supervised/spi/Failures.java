@@ -1,5 +1,6 @@
 package io.supervised.spi;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,17 @@ public interface Failures {
    * @param cast as the JVM has thrown it
    */
   Optional<String> sourceOf(ClassCastException cast);
+
+  /**
+   * Returns the delay before a further attempt, as the node computes it for reliable messages. It doubles with each failure, and
+   * is then longer by a random share of up to a quarter, except with the clock of the test kit.
+   *
+   * @param first the delay after the first failure; not negative
+   * @param longest the limit, unless {@code first} is longer
+   * @param failures how many attempts have failed in a row, from 1
+   * @return at least {@code first}
+   */
+  Duration retryDelay(Duration first, Duration longest, int failures);
 
   /**
    * Prepares an exception for the log. Unless the log is at the debug level, its stack trace loses the frames of the node.

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 public interface LockCatalog {
 
   /**
-   * A lock that a member of the cluster holds.
+   * A lock or a permit that a member of the cluster holds.
    *
    * @param name as the application knows it
    * @param fence that of the hold
@@ -33,6 +33,14 @@ public interface LockCatalog {
    * @return the locks, by name
    */
   List<HeldLock> held(SavedStates states);
+
+  /**
+   * Lists the held permits of semaphores.
+   *
+   * @param states those of the cluster
+   * @return one for each permit, by the name of its semaphore
+   */
+  List<HeldLock> permits(SavedStates states);
 
   /**
    * Looks a lock up.

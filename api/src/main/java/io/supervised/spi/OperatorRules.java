@@ -42,6 +42,21 @@ public interface OperatorRules {
   /** {@return what is lost if an operator terminates such an entity} */
   String terminationWarning();
 
+  /** {@return whether such entities only store or pass on the library's work} Lists then show them only on request. */
+  default boolean isInternal() {
+    return false;
+  }
+
+  /**
+   * Checks the termination of entities by an operator.
+   *
+   * @param name that of an entity, or the beginning of the names of its type
+   * @return the message with which it is refused; empty to allow it
+   */
+  default Optional<String> terminationRefusal(String name) {
+    return Optional.empty();
+  }
+
   /** The rules of entities that each perform one run. The node lists a run as stuck while a needed delivery of it is parked. */
   interface OfRuns extends OperatorRules {
 

@@ -22,13 +22,34 @@ public interface WorkCatalog {
    * @param counts the number of items for each status, in the order of their display
    * @param oldestWaiting since when the oldest item waits, if any does
    * @param actions those that {@link #perform} accepts at present
+   * @param note a few words on what an operator has changed; empty if there is nothing to tell
    */
   record Group(
       String name,
       String state,
       Map<String, Long> counts,
       Optional<Instant> oldestWaiting,
-      List<String> actions) {}
+      List<String> actions,
+      Optional<String> note) {
+
+    /**
+     * Creates a group without a note.
+     *
+     * @param name unique within the catalog
+     * @param state a word; empty if groups have no state
+     * @param counts the number of items for each status
+     * @param oldestWaiting since when the oldest item waits
+     * @param actions those that {@link #perform} accepts at present
+     */
+    public Group(
+        String name,
+        String state,
+        Map<String, Long> counts,
+        Optional<Instant> oldestWaiting,
+        List<String> actions) {
+      this(name, state, counts, oldestWaiting, actions, Optional.empty());
+    }
+  }
 
   /**
    * One piece of work.
@@ -38,8 +59,29 @@ public interface WorkCatalog {
    * @param status one of those that its group counts
    * @param time when it has got that status, or begun
    * @param actions those that its entity offers with this status
+   * @param detail its last failure or its progress, if it has one
    */
-  record Item(String id, String child, String status, Instant time, List<String> actions) {}
+  record Item(
+      String id,
+      String child,
+      String status,
+      Instant time,
+      List<String> actions,
+      Optional<String> detail) {
+
+    /**
+     * Creates an item without a detail.
+     *
+     * @param id as the application knows it
+     * @param child the name of its entity
+     * @param status one of those that its group counts
+     * @param time when it has got that status, or begun
+     * @param actions those that its entity offers with this status
+     */
+    public Item(String id, String child, String status, Instant time, List<String> actions) {
+      this(id, child, status, time, actions, Optional.empty());
+    }
+  }
 
   /**
    * The metrics of a queue on this node.
@@ -115,6 +157,16 @@ public interface WorkCatalog {
    */
   default Optional<Operable> item(String child) {
     return Optional.empty();
+  }
+
+  /**
+   * Finds the {@linkplain #item items} that an operator may mean by a text which names no child. This may block.
+   *
+   * @param id any text, such as the id that the application knows
+   * @return their names
+   */
+  default List<String> itemsWithId(String id) {
+    return List.of();
   }
 
   /** {@return the latest readings of the library's queues} This must not block. */

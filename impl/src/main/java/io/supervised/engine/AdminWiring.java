@@ -5,13 +5,13 @@ import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
 import io.supervised.engine.admin.DeliveryRoutes;
 import io.supervised.engine.admin.FormatReport;
-import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.LossRoute;
 import io.supervised.engine.admin.MetricRoutes;
 import io.supervised.engine.admin.OperableRoutes;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.StateRoutes;
+import io.supervised.engine.admin.TimerRoutes;
 import io.supervised.engine.admin.UnitRoutes;
 import io.supervised.engine.admin.WorkRoutes;
 import io.supervised.engine.admin.entity.EntityQueryRoute;
@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Connects the routes of the admin endpoint to the running node. */
 final class AdminWiring {
@@ -70,18 +71,21 @@ final class AdminWiring {
         health,
         configuration.admin().configured(),
         formats,
-        meters::lastBackup);
+        meters::lastBackup,
+        () -> operator.stuckRuns(1).stream().findFirst());
+    local.onAction(events::acted);
     LockRoutes locks = new LockRoutes(
         catalogs.locks(),
         new ReplicatedStates(plan.beans(), parts.hosting.lookup, parts.children.stateCodec));
-    JobRoutes jobs = new JobRoutes(operator);
+    TimerRoutes timers = new TimerRoutes(operator);
     EntityRoutes entities = new EntityRoutes(
         parts.hosting.directory,
         supervisor,
         supervisor::forceTermination,
         plan.beans(),
         configuration.supervisors().keySet());
-    OperableRoutes operables = new OperableRoutes(supervisor, plan.beans(), catalogs.all());
+    OperableRoutes operables =
+        new OperableRoutes(supervisor, plan.beans(), catalogs.all(), operator);
     LibraryRules libraries = new LibraryRules(plan.beans());
     record Details(
         Optional<?> lock,
@@ -96,14 +100,18 @@ final class AdminWiring {
         libraries,
         child -> new Details(
             locks.explain(child),
-            jobs.of(child),
-            entities.withId(child),
+            timers.of(child),
+            entities
+                .withId(child)
+                .filter(_ -> operables.item(child).isEmpty())
+                .map(names -> Stream.concat(names.stream(), operables.itemsWithId(child).stream())
+                    .toList()),
             Optional.of(true).filter(yes -> operables.isOperable(child)),
             operables.item(child).map(found -> true),
             libraries.terminationWarning(child)));
-    jobs.addTo(routes);
+    timers.addTo(routes);
     operables.addTo(routes);
-    new WorkRoutes(catalogs.all()).addTo(routes);
+    new WorkRoutes(catalogs.all(), operator).addTo(routes);
     new DeliveryRoutes(operator, libraries, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor, formats, new ClusterHistory()).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);

@@ -2,13 +2,21 @@ package io.supervised.engine;
 
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.failure.MessageParser;
+import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.spi.Failures;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Gives libraries the engine's classification of exceptions. */
-public final class NodeFailures implements Failures {
+/** Gives libraries the engine's classification of exceptions, and its delays after them. */
+public record NodeFailures(Supplier<RetryDelays> delays) implements Failures {
+
+  @Override
+  public Duration retryDelay(Duration first, Duration longest, int failures) {
+    return delays.get().after(first, longest, failures);
+  }
 
   @Override
   public boolean isOfApplication(Throwable failure) {

@@ -19,6 +19,7 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.base.thread.AccessGuard;
@@ -303,7 +304,9 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public Failures failures() {
-    return new NodeFailures();
+    return new NodeFailures(() -> slot.current()
+        .map(node -> node.host().deliveries().retryDelays())
+        .orElse(RetryDelays.SPREAD));
   }
 
   @Override

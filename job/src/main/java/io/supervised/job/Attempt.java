@@ -6,6 +6,7 @@ import io.supervised.SerializationException;
 import io.supervised.SupervisedException;
 import io.supervised.job.core.Exchange.Event;
 import io.supervised.job.core.Exchange.Notice;
+import io.supervised.job.core.Failure;
 import io.supervised.job.core.Reply.Grant;
 import io.supervised.job.core.Value;
 import io.supervised.job.owner.Micros;
@@ -111,7 +112,7 @@ final class Attempt implements JobContext {
       Optional<Payload> input =
           repeating(() -> owner.pages().bytesOf(grant.input())).map(Payload::decode);
       if (input.isEmpty()) {
-        return failed(AttemptMessages.inputLost(), new NoSuchElementException(), true);
+        return failed(Failure.of(AttemptMessages.inputLost()), new NoSuchElementException(), true);
       }
       context = input.get().context();
       return judge(input.get().value());
@@ -186,7 +187,11 @@ final class Attempt implements JobContext {
       String reason = AttemptMessages.unreadableInput(otherRelease);
       log().postponed(reason, otherRelease);
       worker.local().postponed(queue.name(), worker.self()::now);
-      return verdict(AttemptResult.POSTPONED, Event.POSTPONED, reason, UNREADABLE_DELAY);
+      return verdict(
+          AttemptResult.POSTPONED,
+          Event.POSTPONED,
+          Failure.of(AttemptMessages.shorten(reason)),
+          UNREADABLE_DELAY);
     }
 
     byte[] result = null;
@@ -211,7 +216,11 @@ final class Attempt implements JobContext {
       return verdict(AttemptResult.POSTPONED, Event.POSTPONED, null, delay);
     } else if (cause == Interruption.TIMEOUT) {
       String reason = AttemptMessages.timedOut(requireNonNull(queue.timeout()));
-      return failed(reason, thrown == null ? new TimeoutException() : thrown, false);
+      String trace = thrown == null ? null : traces().traceOf(values.failures().forLog(thrown));
+      return failed(
+          new Failure(reason, Failure.of(reason).cause(), trace),
+          thrown == null ? new TimeoutException() : thrown,
+          false);
     } else if (toldToStop
         || worker.activation().isForkedWorkInterrupted()
         || (thrown != null && !worker.self().isActive())) {
@@ -219,13 +228,27 @@ final class Attempt implements JobContext {
     } else if (thrown != null) {
       Optional<Throwable> permanent =
           Failures.withCauses(thrown).filter(JobFailure.class::isInstance).findFirst();
-      String reason = AttemptMessages.describe(values.failures().forLog(permanent.orElse(thrown)));
-      return failed(reason, thrown, permanent.isPresent() || unwritable);
+      Throwable printable = values.failures().forLog(permanent.orElse(thrown));
+      String reason = AttemptMessages.shorten(
+          (observesFailure() ? "onFailure: " : "") + AttemptMessages.describe(printable));
+      return failed(
+          traces().describe(reason, printable), thrown, permanent.isPresent() || unwritable);
+    } else if (observesFailure()) {
+      return Notice.of(grant, Event.OBSERVED);
     }
     Value whole = result == null ? null : Value.inline(result);
     Value stored = whole == null ? null : repeating(() -> owner.store(whole));
     worker.local().count(queue.name(), AttemptResult.SUCCEEDED);
     return new Notice(grant.fence(), Event.SUCCEEDED, stored, null, 0);
+  }
+
+  /** Whether the job has failed for good, so that this attempt only tells the handler so. */
+  private boolean observesFailure() {
+    return grant.failure() != null;
+  }
+
+  private FailureTraces traces() {
+    return FailureTraces.of(queue.handler());
   }
 
   /** The span follows OpenTelemetry's conventions for messaging. */
@@ -252,7 +275,8 @@ final class Attempt implements JobContext {
 
   /** Encodes the result within the request, on which it may depend. */
   private byte @Nullable [] invoke(@Nullable Object input) throws Exception {
-    Object result = worker.local().run(queue.handler(), this::announce, input, this);
+    Object result =
+        worker.local().run(queue.handler(), this::announce, input, grant.failure(), this);
     try {
       return values.encode("result", result);
     } catch (SerializationException refused) {
@@ -273,28 +297,34 @@ final class Attempt implements JobContext {
     return new AttemptLog(worker.activation(), name(), context);
   }
 
-  private Notice failed(String reason, Throwable thrown, boolean permanent) {
-    if (permanent || isLastAttempt()) {
-      log().failedForGood(reason, thrown);
-      return verdict(
-          AttemptResult.FAILED,
-          permanent ? Event.REJECTED : Event.EXHAUSTED,
-          reason,
-          Duration.ZERO);
+  private Notice failed(Failure failure, Throwable thrown, boolean permanent) {
+    boolean last = permanent || isLastAttempt();
+    if (observesFailure()) {
+      log().observerFailed(failure.text(), thrown);
+    } else if (last) {
+      log().failedForGood(failure.text(), thrown);
+    } else {
+      log().failed(attempt(), queue.maxAttempts(), failure.text(), thrown);
     }
-    log().failed(attempt(), queue.maxAttempts(), reason, thrown);
-    return verdict(AttemptResult.RETRIED, Event.RETRIED, reason, queue.backoffAfter(attempt()));
+    return last
+        ? verdict(
+            AttemptResult.FAILED,
+            permanent ? Event.REJECTED : Event.EXHAUSTED,
+            failure,
+            Duration.ZERO)
+        : verdict(
+            AttemptResult.RETRIED,
+            Event.RETRIED,
+            failure,
+            values.failures().retryDelay(queue.backoff(), queue.maxBackoff(), attempt()));
   }
 
   private Notice verdict(
-      AttemptResult result, Event event, @Nullable String failure, Duration delay) {
-    worker.local().count(queue.name(), result);
-    return new Notice(
-        grant.fence(),
-        event,
-        null,
-        failure == null ? null : AttemptMessages.shorten(failure),
-        Micros.of(delay));
+      AttemptResult result, Event event, @Nullable Failure failure, Duration delay) {
+    if (!observesFailure()) {
+      worker.local().count(queue.name(), result);
+    }
+    return new Notice(grant.fence(), event, null, failure, Micros.of(delay));
   }
 
   // ---- interruptions
@@ -382,7 +412,10 @@ final class Attempt implements JobContext {
   @Override
   public String idempotencyKey() {
     String adopted = grant.idempotencyKey();
-    return adopted == null ? Protocol.Placement.digestOf(grant.job() + " " + name()) : adopted;
+    return adopted == null || observesFailure()
+        ? Protocol.Placement.digestOf(
+            grant.job() + (observesFailure() ? " failure " : " ") + name())
+        : adopted;
   }
 
   @Override
@@ -392,7 +425,7 @@ final class Attempt implements JobContext {
 
   @Override
   public boolean isLastAttempt() {
-    return attempt() >= queue.maxAttempts();
+    return attempt() >= queue.maxAttempts() && !observesFailure();
   }
 
   @Override

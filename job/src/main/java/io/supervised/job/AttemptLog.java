@@ -26,6 +26,10 @@ record AttemptLog(ChildActivation worker, String job, List<String> context) {
     throttled("job", thrown, cause -> AttemptMessages.logFailed(job, reason, cause));
   }
 
+  void observerFailed(String reason, Throwable thrown) {
+    throttled("observer", thrown, cause -> AttemptMessages.logObserverFailed(job, reason, cause));
+  }
+
   void postponed(String reason, Throwable thrown) {
     throttled("input", thrown, cause -> AttemptMessages.logPostponed(job, reason));
   }

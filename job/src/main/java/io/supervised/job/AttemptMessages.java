@@ -115,6 +115,15 @@ final class AttemptMessages {
         cause);
   }
 
+  static void logObserverFailed(String job, String reason, Throwable cause) {
+    LOG.log(
+        Level.WARNING,
+        "SUPV08944: The method onFailure has failed for the job '" + line(job)
+            + "'. Unless it has thrown a JobFailure, it is called again. Remove the cause, or cancel the job: "
+            + brief(reason),
+        cause);
+  }
+
   static void logInterruptIgnored(String job, Duration time, Throwable stack) {
     LOG.log(
         Level.WARNING,

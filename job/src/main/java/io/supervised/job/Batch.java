@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It is a supported value, as a {@link Job} is. A copy retains the options of its queue, but they do not count for equality.
  *
- * <p>A batch and all its jobs are retained for 24 hours after the last one has ended, and for 30 days more if one has failed.
+ * <p>A batch and all its jobs are retained for the {@link JobQueue#retention} after the last one has ended, and for 30 days more if one has failed.
  * The jobs join the queue in the order of their inputs, unless a JTA transaction submits them.
  *
  * <p>In a JTA transaction, a unit of work or the call of an entity, its commands commit as a
@@ -52,15 +52,24 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   private final Subject subject;
   private final Placement placement;
 
-  Batch(QueueAccess queue, Subject subject, Placement placement) {
-    this(() -> queue, queue.name(), subject, placement);
+  /** Null if its jobs never expire. */
+  private final @Nullable Duration lifetime;
+
+  Batch(QueueAccess queue, Subject subject, Placement placement, @Nullable Duration lifetime) {
+    this(() -> queue, queue.name(), subject, placement, lifetime);
   }
 
-  private Batch(Supplier<QueueAccess> access, String queue, Subject subject, Placement placement) {
+  private Batch(
+      Supplier<QueueAccess> access,
+      String queue,
+      Subject subject,
+      Placement placement,
+      @Nullable Duration lifetime) {
     this.access = access;
     this.queue = queue;
     this.subject = subject;
     this.placement = placement;
+    this.lifetime = lifetime;
   }
 
   private QueueAccess queue() {
@@ -86,7 +95,8 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
             subject,
             inputs.stream()
                 .map(input -> new Submission(queue().encode(input), placement))
-                .toList());
+                .toList(),
+            new Protocol.Terms(Request.Existing.KEEP, lifetime, false, false));
     return this;
   }
 
@@ -101,7 +111,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    * @throws JobNotActiveException if the batch does not exist
    */
   public BatchProgress progress() {
-    return progressIn(queue().look(subject).orElseThrow(() -> Messages.unknown(this)));
+    return progressIn(queue().reader().look(subject).orElseThrow(() -> Messages.unknown(this)));
   }
 
   /**
@@ -112,7 +122,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
    *     {@link Child#await} does.
    */
   public CompletionStage<BatchProgress> whenDone(Duration timeout) {
-    return queue().await(subject, timeout, Batch::progressIn);
+    return queue().reader().await(subject, timeout, Batch::progressIn);
   }
 
   /**
@@ -126,7 +136,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
     List<R> results = new ArrayList<>();
     for (int size = progress().total(); results.size() < size; ) {
       Answer.JobViews next = (Answer.JobViews)
-          queue().query(new Request.LookFrom(new Subject(subject.id(), results.size())));
+          queue().reader().query(new Request.LookFrom(new Subject(subject.id(), results.size())));
       if (next.jobs().isEmpty()) {
         throw Messages.unknown(job(results.size()));
       }
@@ -193,7 +203,10 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
       private final String batch;
       private final Placement placement;
 
-      private Stored(String batch, Placement placement) {
+      private final @Nullable Duration lifetime;
+
+      private Stored(String batch, Placement placement, @Nullable Duration lifetime) {
+        this.lifetime = lifetime;
         this.batch = batch;
         this.placement = placement;
       }
@@ -207,14 +220,18 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
 
     @Override
     public Stored toStored(Batch batch) {
-      return new Stored(JobIds.nameOf(batch.queue, batch.subject), batch.placement);
+      return new Stored(JobIds.nameOf(batch.queue, batch.subject), batch.placement, batch.lifetime);
     }
 
     @Override
     public Batch fromStored(Stored stored) {
       String queue = JobIds.queueOf(stored.batch);
       return new Batch<>(
-          () -> jobs.named(queue), queue, JobIds.batchNamed(stored.batch), stored.placement);
+          () -> jobs.named(queue),
+          queue,
+          JobIds.batchNamed(stored.batch),
+          stored.placement,
+          stored.lifetime);
     }
   }
 }

@@ -67,6 +67,12 @@ record FormerQueue(Supervisor supervisor, String queue) {
               look(look.subject(), true) instanceof Answer.JobView job ? List.of(job) : List.of(),
               "");
 
+        case Request.ReadAttempts read ->
+          look(read.subject(), false) == Plain.UNKNOWN
+              ? Plain.UNKNOWN
+              : new Answer.Attempts(List.of());
+        case Request.ReadInput _, Request.Move _, Request.ChangeLimits _ ->
+          throw Messages.needsUpgrade(queue);
         case Request.Survey _ -> condition();
         case Request.Pause pause -> {
           dispatcher().ifPresent(dispatcher -> dispatcher.setPaused(pause.paused()));
@@ -132,6 +138,7 @@ record FormerQueue(Supervisor supervisor, String queue) {
       case CANCEL -> job.perform(Command.CANCEL);
       case RETRY -> job.perform(Command.RETRY);
       case WITHDRAW -> job.withdraw(new Withdrawal());
+      case DELETE -> throw Messages.needsUpgrade(queue);
     }
     return Answer.Done.ALONE;
   }
@@ -177,7 +184,8 @@ record FormerQueue(Supervisor supervisor, String queue) {
         job.status() == JobStatus.FAILED || job.status() == JobStatus.CANCELLED,
         job.node(),
         job.fence(),
-        ending == null || ending.result() == null ? null : Value.inline(ending.result()));
+        ending == null || ending.result() == null ? null : Value.inline(ending.result()),
+        false);
   }
 
   /** Completes once the subject has ended, or exceptionally if its entity is gone. */
@@ -217,7 +225,8 @@ record FormerQueue(Supervisor supervisor, String queue) {
                 retryable,
                 null,
                 0,
-                null))
+                null,
+                false))
             .toList(),
         page.next().orElse(""));
   }
@@ -238,6 +247,7 @@ record FormerQueue(Supervisor supervisor, String queue) {
         grants.lastGrant(),
         0,
         grants.permits(),
-        grants.hasTaker());
+        grants.hasTaker(),
+        false);
   }
 }

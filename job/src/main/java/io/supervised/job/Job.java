@@ -3,10 +3,9 @@ package io.supervised.job;
 import io.supervised.Callback;
 import io.supervised.Child;
 import io.supervised.NoSuchChildException;
-import io.supervised.SupervisedException;
-import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Command;
 import io.supervised.job.core.Answer;
+import io.supervised.job.core.Request;
 import io.supervised.job.core.Status;
 import io.supervised.job.core.Subject;
 import io.supervised.job.owner.Micros;
@@ -14,10 +13,12 @@ import io.supervised.spi.ValueAdapter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +29,15 @@ import org.jspecify.annotations.Nullable;
  * input. Two references are equal if they have the same queue and id. On a node that lacks the handler, each method that
  * reaches the job throws {@link IllegalStateException}.
  *
- * <p>A job is retained for 24 hours after its end, and a failed one for 30 days more. Its id can then be used again.
+ * <p>A job is retained for the {@link JobQueue#retention} after its end, and a failed one for 30 days more. Its id can then be used again.
  *
- * <p>In a JTA transaction, a unit of work or the call of an entity, {@link #cancel}, {@link #retry} and {@link #whenEnded}
+ * <p>In a JTA transaction, a unit of work or the call of an entity, {@link #cancel}, {@link #retry}, {@link #startAt} and {@link #whenEnded}
  * commit as a {@linkplain WorkQueue#submit submission} does. A unit does not check at its commit whether a job that it has read
  * has changed.
  *
  * @param <R> the result
  */
 public final class Job<R extends @Nullable Object> {
-
-  private static final Duration PROGRESS_DEADLINE = Duration.ofSeconds(1);
 
   /** Looked up at each use, so that a state with this value also loads on a node that lacks the handler. */
   private final transient Supplier<QueueAccess> access;
@@ -60,6 +59,10 @@ public final class Job<R extends @Nullable Object> {
     return access.get();
   }
 
+  Subject subject() {
+    return subject;
+  }
+
   /** {@return the id of the job} That of a job in a batch is the id of the batch, {@code #} and its index, and only {@link Batch#job} finds it. */
   public String id() {
     return subject.label();
@@ -71,40 +74,45 @@ public final class Job<R extends @Nullable Object> {
    * @throws JobNotActiveException if the job does not exist
    */
   public JobStatus status() {
-    return JobStatus.of(read().orElseThrow(() -> Messages.unknown(this)).status());
+    Answer view = queue().reader().look(subject).orElseThrow(() -> Messages.unknown(this));
+    return JobStatus.of(((Answer.JobView) view).status());
   }
 
   /** {@return the condition of the job, with the progress of a running attempt; empty if the job does not exist} */
   public Optional<JobInfo> info() {
-    return read()
-        .map(job -> new JobInfo(
-            JobStatus.of(job.status()),
-            Micros.toInstant(job.since()),
-            job.failedAttempts(),
-            Optional.ofNullable(job.node()),
-            progressOf(job),
-            Optional.ofNullable(job.failure())));
+    queue().reader().begin();
+    return queue().reader().infoOf(subject);
   }
 
-  private Optional<Answer.JobView> read() {
-    return queue().look(subject).map(Answer.JobView.class::cast);
+  /**
+   * Publishes the {@linkplain #info condition} of the job and its changes, as for {@code EventStreams.send}. Each subscription
+   * reads it twice a second while it has demand, so it skips brief states, and continues through outages. It completes after the
+   * condition with which the job has ended. It fails with a {@link NoSuchChildException} if the job does not exist, and with a
+   * {@link io.supervised.NotExecutedException} if this node stops. The subscriber runs on supervisor threads, and may block.
+   *
+   * @return a publisher for any number of independent subscribers. This call checks the roles for all of them.
+   */
+  public Flow.Publisher<JobInfo> watch() {
+    QueueReader checked = queue().reader();
+    checked.begin();
+    return subscriber -> new JobWatch(checked, subject, subscriber).start();
   }
 
-  @SuppressWarnings("NullAway") // it does not see that the result of a call may be null
-  private OptionalInt progressOf(Answer.JobView job) {
-    Supervisor supervisor = queue().supervisor();
-    String node = job.node();
-    if (node == null || supervisor.isInUnitOfWork()) {
-      return OptionalInt.empty(); // a unit may call only entities
-    }
-    try {
-      Integer percent = JobWorker.on(supervisor, node)
-          .within(PROGRESS_DEADLINE)
-          .call(worker -> worker.progress(queue, job.fence()));
-      return percent == null ? OptionalInt.empty() : OptionalInt.of(percent);
-    } catch (SupervisedException silent) {
-      return OptionalInt.empty();
-    }
+  /**
+   * {@return the last ten attempts that have failed or lost their node, and then the one that has succeeded} The oldest comes first.
+   * They include those before a {@link #retry}.
+   *
+   * @throws JobNotActiveException if the job does not exist
+   */
+  public List<AttemptRecord> attempts() {
+    return ((Answer.Attempts) queue().reader().read(new Request.ReadAttempts(subject)))
+        .attempts().stream()
+            .map(each -> new AttemptRecord(
+                Micros.toInstant(each.ended()),
+                each.node(),
+                Optional.ofNullable(each.failure()),
+                Optional.ofNullable(each.trace())))
+            .toList();
   }
 
   /**
@@ -115,7 +123,7 @@ public final class Job<R extends @Nullable Object> {
    *     with a {@link NoSuchChildException} if it does not exist, or as {@link Child#await} does.
    */
   public CompletionStage<R> result(Duration timeout) {
-    return queue().<R>await(subject, timeout, last -> resultIn((Answer.JobView) last));
+    return queue().reader().<R>await(subject, timeout, last -> resultIn((Answer.JobView) last));
   }
 
   @SuppressWarnings({"unchecked", "NullAway"}) // the handler has returned it
@@ -125,7 +133,7 @@ public final class Job<R extends @Nullable Object> {
     } else if (job.status() != Status.SUCCEEDED) {
       throw Messages.noResult(this, JobStatus.of(job.status()), job.failure());
     }
-    return (R) queue().resultOf(job);
+    return (R) queue().reader().resultOf(job);
   }
 
   /**
@@ -145,6 +153,18 @@ public final class Job<R extends @Nullable Object> {
    */
   public void retry() {
     queue().send(subject, Command.RETRY);
+  }
+
+  /**
+   * Moves the start of a job that is scheduled or waits. It has no effect on a job that runs or has ended.
+   *
+   * @param start at most 100 years ahead. A past time ends a delay or a backoff.
+   * @throws IllegalArgumentException if it is further ahead
+   * @throws JobNotActiveException as for {@link #cancel}
+   */
+  public void startAt(Instant start) {
+    Protocol.Move move = new Protocol.Move(WorkQueue.checkedStart(start));
+    queue().send(subject, move);
   }
 
   /**

@@ -24,4 +24,17 @@ public interface JobHandler<I extends @Nullable Object, R extends @Nullable Obje
    *     is checked, unless {@code dontRollbackOn} names it.
    */
   R run(I input, JobContext job) throws Exception;
+
+  /**
+   * Learns of a job that has failed for good, at least once and on any node, also if the job has kept losing its nodes. It runs as
+   * a further attempt does, within the limits of the queue, and the job is {@code FAILED} once it has returned. A cancellation or a
+   * replacement of the job until then ends its calls. By default, it is not called.
+   *
+   * @param input a new copy
+   * @param failure as in {@link JobInfo#failure}
+   * @param job numbers the calls of this method, and has an idempotency key of its own
+   * @throws JobFailure to end the job without a further call
+   * @throws Exception to be called again after the backoff of the queue, however often that takes. It rolls back as in {@link #run}.
+   */
+  default void onFailure(I input, String failure, JobContext job) throws Exception {}
 }

@@ -59,6 +59,12 @@ public @interface JobQueue {
   int perKey() default UNLIMITED;
 
   /**
+   * {@return whether a job with a key starts only once all earlier ones of that key have ended} They then also wait for its backoff
+   * or postponement, whatever their priorities are. It applies to the jobs that are submitted from then on.
+   */
+  boolean keepOrder() default false;
+
+  /**
    * {@return the most attempts that may begin in the cluster within any period} The period is a duration or a unit, which may be
    * a word: {@code 20/10s}, {@code 5/sec}, {@code 100/min}, {@code 1000 per hour} or {@code 1000/day}. It limits the real
    * starts of the handler, however long a job takes to reach its node. Default: no limit.
@@ -74,7 +80,7 @@ public @interface JobQueue {
   /** {@return the number of failed attempts after which a job has failed, at least 1} */
   int maxAttempts() default 10;
 
-  /** {@return the delay after the first failed attempt} It doubles with each further one. */
+  /** {@return the delay after the first failed attempt} It doubles with each further one. Each delay is longer by a random share of up to a quarter, within the {@link #maxBackoff}. */
   String backoff() default "1s";
 
   /** {@return the limit up to which the backoff doubles} */
@@ -86,4 +92,10 @@ public @interface JobQueue {
    * they can exceed it, as can retries.
    */
   int capacity() default UNLIMITED;
+
+  /**
+   * {@return how long a job is retained after its end} A failed one is retained for 30 days more. Default:
+   * {@code supervised.bean.supervised-job.expire-after}, which is 24 hours.
+   */
+  String retention() default "";
 }

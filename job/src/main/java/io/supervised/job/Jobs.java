@@ -67,7 +67,7 @@ public class Jobs {
    */
   public <I extends @Nullable Object, R extends @Nullable Object> WorkQueue<I, R> of(
       Class<? extends JobHandler<I, R>> handler) {
-    return new WorkQueue<>(accessTo(handler), Placement.USUAL);
+    return new WorkQueue<>(accessTo(handler), Placement.USUAL, Protocol.Terms.PLAIN);
   }
 
   /** The queue of a stored job or batch. */

@@ -64,14 +64,24 @@ public class LocalQueues {
     return handlers.beanClassOf(queue.handler());
   }
 
-  /** {@code ready} gets the bean just before its method runs. */
+  /** {@code ready} gets the bean just before its method runs. With a failure, that is {@link JobHandler#onFailure}. */
   @SuppressWarnings({"unchecked", "NullAway"}) // the input was submitted for that handler
   @Nullable
-  Object run(Class<?> handler, Consumer<Object> ready, @Nullable Object input, JobContext job)
+  Object run(
+      Class<?> handler,
+      Consumer<Object> ready,
+      @Nullable Object input,
+      @Nullable String failure,
+      JobContext job)
       throws Exception {
     return handlers.call(handler, bean -> {
       ready.accept(bean);
-      return ((JobHandler<Object, Object>) bean).run(input, job);
+      JobHandler<Object, Object> typed = (JobHandler<Object, Object>) bean;
+      if (failure == null) {
+        return typed.run(input, job);
+      }
+      typed.onFailure(input, failure, job);
+      return null;
     });
   }
 

@@ -84,7 +84,8 @@ final class Messages {
 
   static JobFailure noResult(Job<?> job, JobStatus status, @Nullable String failure) {
     return new JobFailure("SUPV08909: The " + job + " has no result, because it "
-        + (status == JobStatus.FAILED ? "has failed: " + failure : "was cancelled"));
+        + (status == JobStatus.FAILED ? "has failed: " + failure : "was cancelled")
+        + (status != JobStatus.FAILED && failure != null ? ". Its last failure: " + failure : ""));
   }
 
   static IllegalStateException notDone(Job<?> job) {
@@ -158,6 +159,57 @@ final class Messages {
             + "', which has had no effect. Repeat the request if it is still needed");
   }
 
+  static IllegalStateException outcomeAfterCommit(String job) {
+    return new IllegalStateException(
+        "SUPV08984: The " + job
+            + " was not submitted, because trySubmit cannot know its outcome before this transaction, unit of work or call of an entity commits. Use submit, or in a JTA transaction outsideTransaction().trySubmit");
+  }
+
+  static IllegalStateException needsUpgrade(String queue) {
+    return new IllegalStateException("SUPV08985: The queue '" + queue
+        + "' has refused a request, because nodes of the earlier release lack that feature. Use it once the rolling upgrade has reached format level "
+        + Migration.LEVEL);
+  }
+
+  static IllegalStateException batchNotReplaced(String id) {
+    return new IllegalStateException(
+        "SUPV08986: The batch '" + id
+            + "' cannot take the place of another. Get it from a queue without replacing() and reusingIds(), and give a further batch another id");
+  }
+
+  static IllegalArgumentException invalidLifetime(Duration wait) {
+    return new IllegalArgumentException(
+        "SUPV08987: A job cannot expire after " + wait + ". Choose 1 ms to 100 years");
+  }
+
+  static IllegalStateException noInput(String job) {
+    return new IllegalStateException(
+        "SUPV08988: The " + job
+            + " has no input, because it has succeeded, or was cancelled before its submission. Read the input of a job that has failed or not ended");
+  }
+
+  static IllegalArgumentException otherQueue(Job<?> job, String queue) {
+    return new IllegalArgumentException("SUPV08989: The " + job + " is not one of the queue '"
+        + queue + "'. Ask the queue of its own handler");
+  }
+
+  static IllegalArgumentException invalidDemand(long count) {
+    return new IllegalArgumentException("SUPV08945: The subscriber of a job has requested " + count
+        + " values. Request at least 1, as rule 3.9 of Reactive Streams demands");
+  }
+
+  static IllegalArgumentException actionForOtherStatus(
+      String action, String status, Collection<String> statuses) {
+    return new IllegalArgumentException("SUPV08947: An operator cannot " + action + " " + status
+        + " jobs, so nothing was done. Choose one of the statuses " + statuses);
+  }
+
+  static IllegalArgumentException causeOfOtherStatus(String status) {
+    return new IllegalArgumentException(
+        "SUPV08948: Only failed jobs have a cause, but the request is for " + status
+            + " ones. Leave the cause out, or choose the status failed");
+  }
+
   static String stalled(String queue, Instant oldest) {
     return "SUPV08923: The queue '" + queue + "' starts no job, although one has waited since "
         + oldest.truncatedTo(ChronoUnit.SECONDS)
@@ -184,6 +236,14 @@ final class Messages {
         "SUPV08981: The queue '" + queue
             + "' cannot convert the jobs of an earlier release, and keeps trying. Check the problem list if this recurs: "
             + cause);
+  }
+
+  static void logSubscriberFailed(String job, Throwable cause) {
+    LOG.log(
+        Level.WARNING,
+        "SUPV08946: The subscriber of the " + line(job)
+            + " has thrown an exception, so its subscription is cancelled. Catch it in the subscriber",
+        cause);
   }
 
   static void logMigrated(String queue, long jobs) {

@@ -1,5 +1,8 @@
 package io.supervised.job;
 
+import static java.util.Objects.requireNonNullElse;
+
+import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.core.Answer;
 import io.supervised.job.core.Request;
@@ -9,21 +12,13 @@ import io.supervised.job.owner.Micros;
 import io.supervised.spi.Operable;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Supplier;
 
-/** One job, as an operator inspects, cancels and retries it. */
-record OperatedJob(Supplier<QueueGateway> queue, Subject job) implements Operable {
-
-  static List<String> actionsFor(Answer.JobView job) {
-    return !job.status().isFinal()
-        ? List.of("cancel")
-        : job.retryable() ? List.of("retry") : List.of();
-  }
+/** One job, as an operator inspects and changes it. */
+record OperatedJob(Supervisor supervisor, Supplier<QueueGateway> queue, Subject job)
+    implements Operable {
 
   private Answer ask(Request request) {
     QueueGateway gateway = queue.get();
@@ -39,21 +34,41 @@ record OperatedJob(Supplier<QueueGateway> queue, Subject job) implements Operabl
     Answer.JobView view = (Answer.JobView) ask(new Request.Look(job, false));
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("job", view.status().name());
-    facts.put(
-        view.status() == Status.SCHEDULED ? "due" : "since",
-        Micros.toInstant(view.since()).truncatedTo(ChronoUnit.SECONDS).toString());
+    facts.put(view.status() == Status.SCHEDULED ? "due" : "since", timeOf(view.since()));
+    if (view.announcing()) {
+      facts.put("waits for", "onFailure");
+    }
     facts.put("priority", Placement.PRIORITIES.get(view.priority()).name());
     facts.put("failures", Integer.toString(view.failedAttempts()));
     Optional.ofNullable(view.node()).ifPresent(worker -> facts.put("worker", worker));
+    new ProgressReader(supervisor, queue.get().name())
+        .percentOf(view)
+        .ifPresent(percent -> facts.put("progress", percent + " %"));
     Optional.ofNullable(view.failure()).ifPresent(last -> facts.put("failure", last));
-    return new OperatorView(facts, List.of(), actionsFor(view));
+    Answer.Attempts history = (Answer.Attempts) ask(new Request.ReadAttempts(job));
+    return new OperatorView(
+        facts,
+        history.attempts().reversed().stream().map(OperatedJob::rowOf).toList(),
+        JobAction.offeredBy(view));
+  }
+
+  private static Map<String, String> rowOf(Answer.Attempt attempt) {
+    Map<String, String> row = new LinkedHashMap<>();
+    row.put("ended", timeOf(attempt.ended()));
+    row.put("node", attempt.node());
+    row.put(
+        "failure",
+        requireNonNullElse(attempt.failure(), "none")
+            + (attempt.trace() == null ? "" : "\n" + attempt.trace()));
+    return row;
+  }
+
+  private static String timeOf(long time) {
+    return Micros.toInstant(time).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   @Override
   public void performOperatorAction(String action) {
-    var _ = ask(new Request.Command(
-        job,
-        Request.Action.valueOf(action.toUpperCase(Locale.ROOT)),
-        UUID.randomUUID().toString()));
+    var _ = ask(JobAction.named(action).on(job));
   }
 }

@@ -5,8 +5,11 @@ import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Command;
 import io.supervised.job.Protocol.Letter;
 import io.supervised.job.Protocol.Mail;
+import io.supervised.job.Protocol.Move;
 import io.supervised.job.Protocol.Opening;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.Protocol.SubmissionOnTerms;
+import io.supervised.job.Protocol.Terms;
 import io.supervised.job.Protocol.Withdrawal;
 import io.supervised.job.core.Request;
 import io.supervised.job.core.Subject;
@@ -41,9 +44,11 @@ record Postings(Supervisor supervisor) {
     return supervisor.libraryNode().callContext(QueueOwner.NAME + "/" + queue);
   }
 
-  /** Only a submission and an opening are idempotent by themselves. */
+  /** Only an opening and a submission that keeps an existing job are idempotent by themselves. */
   static String newId(Object message) {
-    return message instanceof Submission || message instanceof Opening
+    return message instanceof Submission
+            || message instanceof Opening
+            || (message instanceof SubmissionOnTerms job && !job.terms().needsId())
         ? ""
         : UUID.randomUUID().toString();
   }
@@ -76,12 +81,16 @@ record Postings(Supervisor supervisor) {
   /** This thread must have the context of the caller. A callback may block, to learn whether its receiver exists. */
   Request request(Subject subject, Object message, String id, List<String> context, int capacity) {
     return switch (message) {
-      case Submission submission ->
+      case Submission plain ->
+        request(subject, new SubmissionOnTerms(plain, Terms.PLAIN), id, context, capacity);
+      case SubmissionOnTerms(Submission submission, Terms terms) ->
         new Request.Submit(
             subject,
             new Payload(submission.input(), context).encode(),
             submission.placement().toPlace(),
-            capacity);
+            capacity,
+            terms.toCore(id));
+      case Move move -> new Request.Move(subject, Protocol.timeOf(move.start()), id);
       case Opening opening -> new Request.Open(subject, opening.size(), capacity);
       case Withdrawal _ -> new Request.Command(subject, Request.Action.WITHDRAW, id);
       case Command command ->

@@ -41,13 +41,50 @@ final class Protocol {
     }
 
     Request.Place toPlace() {
-      long time = start == null ? 0 : start.isAfter(Instant.EPOCH) ? Micros.of(start) : 1;
+      long time = start == null ? 0 : timeOf(start);
       return new Request.Place(PRIORITIES.indexOf(priority), key, time, Micros.of(delay));
     }
   }
 
+  /** Never 0, which stands for no time. */
+  static long timeOf(Instant start) {
+    return start.isAfter(Instant.EPOCH) ? Math.max(1, Micros.of(start)) : 1;
+  }
+
   /** Creates a job. An input is null or encoded. */
   record Submission(@Secret byte @Nullable [] input, Placement placement) {}
+
+  /**
+   * The further options of a submission.
+   *
+   * @param lifetime null if the job never expires
+   * @param chained whether it keeps its place among the jobs of its key
+   * @param reported whether a caller needs the exact answer
+   */
+  record Terms(
+      Request.Existing existing, @Nullable Duration lifetime, boolean chained, boolean reported) {
+
+    static final Terms PLAIN = new Terms(Request.Existing.KEEP, null, false, false);
+
+    /** Whether a repetition must be recognized by its id. */
+    boolean needsId() {
+      return reported || existing != Request.Existing.KEEP;
+    }
+
+    Request.Terms toCore(String id) {
+      return new Request.Terms(
+          existing, lifetime == null ? 0 : Micros.of(lifetime), chained, needsId() ? id : "");
+    }
+  }
+
+  /** The messages that no entity of the earlier format takes. */
+  sealed interface ForOwner {}
+
+  /** Creates a job whose terms are not plain. */
+  record SubmissionOnTerms(Submission submission, Terms terms) implements ForOwner {}
+
+  /** Gives a job another start. */
+  record Move(Instant start) implements ForOwner {}
 
   /** The requests without a value. */
   enum Command {

@@ -2,18 +2,23 @@ package io.supervised.job;
 
 import io.supervised.QueryPage;
 import io.supervised.StateUnavailableException;
+import io.supervised.SupervisedException;
+import io.supervised.Supervisor;
 import io.supervised.job.core.Answer;
 import io.supervised.job.core.Answer.Condition;
+import io.supervised.job.core.Limits;
 import io.supervised.job.core.Request;
+import io.supervised.job.core.Status;
 import io.supervised.job.owner.LocalOwners;
 import io.supervised.job.owner.Micros;
+import io.supervised.spi.JobCatalog;
 import io.supervised.spi.Operable;
-import io.supervised.spi.WorkCatalog;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,13 +26,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** <b>Internal:</b> shows the queues and their jobs to operators. Thread-safe. */
 @ApplicationScoped
-public class QueueCatalog implements WorkCatalog {
+public class QueueCatalog implements JobCatalog {
 
   /** For which a queue without a running job may start none. */
   private static final Duration IDLE_PATIENCE = Duration.ofMinutes(10);
@@ -39,9 +45,14 @@ public class QueueCatalog implements WorkCatalog {
   private static final List<JobStatus> MEASURED =
       List.of(JobStatus.SCHEDULED, JobStatus.WAITING, JobStatus.RUNNING, JobStatus.FAILED);
 
+  private static final int CHANGED_AT_ONCE = 1_000;
+
   /** The name of a job, as {@link JobIds#nameOf} composes it. */
   private static final Pattern JOB =
       Pattern.compile("[\\w.-]{1,60}(/.+|:.+#\\d{1,6})", Pattern.DOTALL);
+
+  @Inject
+  Supervisor supervisor;
 
   @Inject
   LocalQueues local;
@@ -88,7 +99,8 @@ public class QueueCatalog implements WorkCatalog {
               : isStalled(condition, Micros.toInstant(condition.time())) ? "stalled" : "active",
           countsIn(condition, List.of(JobStatus.values())),
           oldestIn(condition),
-          List.of(condition.paused() ? "resume" : "pause"));
+          List.of(condition.paused() ? "resume" : "pause"),
+          Optional.of("limits changed").filter(_ -> condition.hasChangedLimits()));
     } catch (StateUnavailableException lost) {
       return new Group(
           queue, "stalled", Map.of(), Optional.empty(), List.of()); // the problem list says why
@@ -116,34 +128,106 @@ public class QueueCatalog implements WorkCatalog {
 
   @Override
   public QueryPage<Item> items(String group, String status, @Nullable String cursor, int limit) {
-    List<String> labels = Stream.of(JobStatus.values()).map(JobStatus::label).toList();
-    if (!labels.contains(status.toLowerCase(Locale.ROOT))) {
-      throw Messages.unknownChoice("status", status, labels);
-    }
-    JobStatus wanted = JobStatus.valueOf(status.toUpperCase(Locale.ROOT));
-    Answer.JobViews page = (Answer.JobViews) known(group)
+    return items(new Selection(group, status, Optional.empty()), cursor, limit);
+  }
+
+  @Override
+  public QueryPage<Item> items(Selection jobs, @Nullable String cursor, int limit) {
+    JobStatus status = statusOf(jobs);
+    String prefix = status.label() + ".";
+    Answer.JobViews page = (Answer.JobViews) known(jobs.queue())
         .ask(new Request.ListJobs(
-            wanted.toCore(), cursor == null ? "" : positionIn(cursor, wanted), limit));
+            status.toCore(), positionIn(cursor, prefix), limit, causeOf(jobs), 0));
+    ProgressReader progress = new ProgressReader(supervisor, jobs.queue());
     return new QueryPage<>(
         page.jobs().stream()
             .map(job -> new Item(
                 job.job().label(),
-                JobIds.CHILD_PREFIX + JobIds.nameOf(group, job.job()),
-                wanted.label(),
+                JobIds.CHILD_PREFIX + JobIds.nameOf(jobs.queue(), job.job()),
+                status.label(),
                 Micros.toInstant(job.since()),
-                OperatedJob.actionsFor(job)))
+                JobAction.offeredBy(job),
+                detailOf(job, progress)))
             .toList(),
-        Optional.of(page.next())
-            .filter(next -> !next.isEmpty())
-            .map(next -> wanted.label() + "."
-                + Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(next.getBytes(StandardCharsets.UTF_8))));
+        cursorAfter(page, prefix));
   }
 
-  private static String positionIn(String cursor, JobStatus status) {
-    String prefix = status.label() + ".";
-    if (!cursor.startsWith(prefix)
+  /**
+   * Takes the oldest jobs first, so that those of a key keep their order. The cursor has the time of the first page, so a job that
+   * fails again is not retried twice.
+   */
+  @Override
+  public Change performOnJobs(Selection jobs, String action, @Nullable String cursor) {
+    JobAction named = JobAction.named(action);
+    JobStatus status = statusOf(jobs);
+    named.check(status);
+    QueueGateway queue = known(jobs.queue());
+    if (cursor != null && !cursor.matches("(?s)\\d{1,17}\\..*")) {
+      throw Messages.invalidCursor(cursor);
+    }
+    long until = cursor == null
+        ? ((Condition) queue.ask(new Request.Survey())).time()
+        : Long.parseLong(cursor.substring(0, cursor.indexOf('.')));
+    String prefix = until + "." + status.label() + ".";
+    Answer.JobViews page = (Answer.JobViews) queue.ask(new Request.ListJobs(
+        status.toCore(), positionIn(cursor, prefix), CHANGED_AT_ONCE, causeOf(jobs), until));
+    List<Request> requests = page.jobs().stream()
+        .filter(job -> JobAction.offeredBy(job).contains(action))
+        .map(job -> named.on(job.job()))
+        .toList();
+    int changed =
+        (int) queue.ask(requests).stream().filter(Answer.Done.class::isInstance).count();
+    return new Change(changed, page.jobs().size() - changed, cursorAfter(page, prefix));
+  }
+
+  private static JobStatus statusOf(Selection jobs) {
+    List<String> labels = Stream.of(JobStatus.values()).map(JobStatus::label).toList();
+    if (!labels.contains(jobs.status().toLowerCase(Locale.ROOT))) {
+      throw Messages.unknownChoice("status", jobs.status(), labels);
+    }
+    return JobStatus.valueOf(jobs.status().toUpperCase(Locale.ROOT));
+  }
+
+  /** 0 without one. */
+  private long causeOf(Selection jobs) {
+    if (jobs.cause().isEmpty()) {
+      return 0;
+    } else if (statusOf(jobs) != JobStatus.FAILED) {
+      throw Messages.causeOfOtherStatus(jobs.status());
+    }
+    String cause = jobs.cause().orElseThrow();
+    if (!cause.matches("\\p{XDigit}{13}[13579bdfBDF]")) {
+      throw Messages.unknownChoice("cause", cause, causesOf(jobs.queue()));
+    }
+    return Long.parseLong(cause, 16);
+  }
+
+  private List<String> causesOf(String queue) {
+    return details(queue).causes().stream().map(Cause::cause).toList();
+  }
+
+  private static Optional<String> cursorAfter(Answer.JobViews page, String prefix) {
+    return Optional.of(page.next())
+        .filter(next -> !next.isEmpty())
+        .map(next -> prefix
+            + Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(next.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static Optional<String> detailOf(Answer.JobView job, ProgressReader progress) {
+    return progress.percentOf(job).stream()
+        .mapToObj(percent -> percent + " %")
+        .findAny()
+        .or(() -> Optional.ofNullable(job.failure())
+            .filter(_ -> job.status() != Status.SUCCEEDED)
+            .map(failure -> (job.announcing() ? "Waits for onFailure: " : "") + failure));
+  }
+
+  private static String positionIn(@Nullable String cursor, String prefix) {
+    if (cursor == null) {
+      return "";
+    } else if (!cursor.startsWith(prefix)
         || !cursor.substring(prefix.length()).matches("([\\w-]{4})*([\\w-]{2,3})?")) {
       throw Messages.invalidCursor(cursor);
     }
@@ -157,7 +241,27 @@ public class QueueCatalog implements WorkCatalog {
         .filter(name -> name.startsWith(JobIds.CHILD_PREFIX))
         .map(name -> name.substring(JobIds.CHILD_PREFIX.length()))
         .filter(name -> JOB.matcher(name).matches())
-        .map(name -> new OperatedJob(() -> queueOfJob(name), JobIds.jobNamed(name)));
+        .map(name -> new OperatedJob(supervisor, () -> queueOfJob(name), JobIds.jobNamed(name)));
+  }
+
+  /** The text may also begin with the name of the queue. A queue that does not answer is left out. */
+  @Override
+  public List<String> itemsWithId(String id) {
+    return local.definitions().keySet().stream()
+        .flatMap(queue -> Stream.of(queue + "/" + id, queue + ":" + id, id)
+            .filter(name -> JOB.matcher(name).matches() && JobIds.queueOf(name).equals(queue)))
+        .filter(this::exists)
+        .map(name -> JobIds.CHILD_PREFIX + name)
+        .toList();
+  }
+
+  private boolean exists(String job) {
+    try {
+      return gateways.of(JobIds.queueOf(job)).ask(new Request.Look(JobIds.jobNamed(job), false))
+          != Answer.Plain.UNKNOWN;
+    } catch (SupervisedException unavailable) {
+      return false;
+    }
   }
 
   private QueueGateway queueOfJob(String job) {
@@ -175,6 +279,35 @@ public class QueueCatalog implements WorkCatalog {
       throw Messages.unknownChoice("action", action, actions);
     }
     var _ = known(group).ask(new Request.Pause(action.equals("pause")));
+  }
+
+  @Override
+  public Details details(String queue) {
+    Answer.Details details = (Answer.Details) known(queue).ask(new Request.Examine());
+    return new Details(
+        LimitChanges.describe(details.limits(), details.changed()),
+        details.causes().stream()
+            .map(each -> new Cause(
+                "%014x".formatted(each.cause()),
+                each.jobs(),
+                Micros.toInstant(each.time()).truncatedTo(ChronoUnit.SECONDS),
+                each.failure()))
+            .toList(),
+        details.activity().stream()
+            .map(each -> new Interval(
+                Micros.toInstant(each.from()),
+                each.succeeded(),
+                each.failed(),
+                each.longestWait() / 1_000))
+            .toList());
+  }
+
+  @Override
+  public void changeLimits(String queue, Map<String, String> limits) {
+    QueueGateway gateway = known(queue);
+    Limits change = LimitChanges.parse(limits);
+    gateway.requireOwner();
+    var _ = gateway.ask(new Request.ChangeLimits(change, UUID.randomUUID().toString()));
   }
 
   @Override

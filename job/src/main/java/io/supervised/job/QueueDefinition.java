@@ -1,6 +1,8 @@
 package io.supervised.job;
 
 import io.supervised.job.core.Limits;
+import io.supervised.job.core.Traits;
+import io.supervised.job.owner.Micros;
 import io.supervised.spi.DeclaresHandler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,27 +14,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The checked members of a {@link JobQueue}, with the configuration applied.
  *
  * @param timeout null without a limit
+ * @param retention null for that of all queues
  */
 record QueueDefinition(
     Class<?> handler,
     String name,
     Limits limits,
+    boolean perNodeImplied,
+    boolean keepOrder,
     Set<String> labels,
     @Nullable Duration timeout,
     int maxAttempts,
     Duration backoff,
     Duration maxBackoff,
-    int capacity) {
+    int capacity,
+    @Nullable Duration retention) {
 
-  private static final int USUAL_PER_NODE = 10;
-  private static final int MOST_IMPLIED_PER_NODE = 200;
-  private static final int MOST_PER_NODE = 1_000;
+  static final int MOST_PER_NODE = 1_000;
 
   /** At most this many starts within any period of so many microseconds. */
   record Rate(int starts, long period) {
@@ -78,11 +83,10 @@ record QueueDefinition(
       problems.accept(Messages.invalidMember(
           handler, "name", name, "1 to 60 of the characters A-Z a-z 0-9 . _ -"));
     }
-    QueueMembers members = new QueueMembers(handler, name, settings, problems);
+    QueueMembers members =
+        new QueueMembers(handler, "supervised.queue." + name + ".", settings, problems);
     int concurrency = members.limit("concurrency", queue.concurrency());
-    int implied = concurrency == JobQueue.UNLIMITED
-        ? USUAL_PER_NODE
-        : Math.min(concurrency, MOST_IMPLIED_PER_NODE);
+    int implied = Limits.impliedPerNode(concurrency);
     int perNode =
         members.number("perNode", queue.perNode() == 0 ? implied : queue.perNode(), MOST_PER_NODE);
     Rate rate = members.optional("rate", queue.rate()).map(members::rate).orElse(Rate.NONE);
@@ -95,15 +99,15 @@ record QueueDefinition(
             members.limit("perKey", queue.perKey()),
             rate.starts(),
             rate.period()),
+        queue.perNode() == 0 && members.setting("perNode").isEmpty(),
+        members.flag("keepOrder", queue.keepOrder()),
         members.labels(queue.requiredLabels()),
-        members
-            .optional("timeout", queue.timeout())
-            .map(text -> members.duration("timeout", text))
-            .orElse(null),
+        members.optionalDuration("timeout", queue.timeout()),
         members.limit("maxAttempts", queue.maxAttempts()),
         members.duration("backoff", queue.backoff()),
         members.duration("maxBackoff", queue.maxBackoff()),
-        members.limit("capacity", queue.capacity()));
+        members.limit("capacity", queue.capacity()),
+        members.optionalDuration("retention", queue.retention()));
   }
 
   /** Whether a limit lets only one job of a key or of a node run at a time. */
@@ -111,10 +115,14 @@ record QueueDefinition(
     return limits.concurrency() == 1 || limits.perKey() == 1 || limits.perNode() == 1;
   }
 
-  /** The delay after the failure of an attempt with that number. */
-  Duration backoffAfter(int attempt) {
-    long doubled = (long) Math.scalb((double) backoff.toMillis(), attempt - 1); // saturates
-    return Duration.ofMillis(
-        Math.max(backoff.toMillis(), Math.min(doubled, maxBackoff.toMillis())));
+  /** {@code bean} is the class that serves the handler. */
+  Traits traits(Class<?> bean) {
+    boolean observesFailures = Stream.of(bean.getMethods())
+        .anyMatch(method -> method.getName().equals("onFailure")
+            && method.getDeclaringClass() != JobHandler.class
+            && List.of(method.getParameterTypes())
+                .equals(List.of(Object.class, String.class, JobContext.class)));
+    return new Traits(
+        perNodeImplied, observesFailures, retention == null ? 0 : Micros.of(retention));
   }
 }

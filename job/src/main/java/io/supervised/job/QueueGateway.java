@@ -112,6 +112,13 @@ final class QueueGateway {
     return dispatcher.isEmpty() ? Format.PRESENT : upgraded ? Format.MIGRATING : Format.EARLIER;
   }
 
+  /** Refuses a feature that the nodes of the earlier release lack, while they run the queue or must hand its requests over. */
+  void requireOwner() {
+    if (!isUpgraded()) {
+      throw Messages.needsUpgrade(name());
+    }
+  }
+
   /** Blocks, and throws as a call does. In a unit of work, it must change nothing. */
   Answer ask(Request request) {
     return ask(List.of(request)).getFirst();
@@ -128,7 +135,7 @@ final class QueueGateway {
     return owner.ask(requests.stream()
         .map(request -> request instanceof Request.ListJobs list
                 && (list.cursor().startsWith(FORMER_CURSOR) || list.cursor().equals(OWNER_CURSOR))
-            ? new Request.ListJobs(list.status(), "", list.limit())
+            ? list.from("")
             : request)
         .toList());
   }
@@ -145,7 +152,8 @@ final class QueueGateway {
       case Request.Survey survey ->
         List.of(sum(former.condition(), (Answer.Condition) owner.ask(survey)));
       case Request.ListJobs list
-      when list.cursor().isEmpty() || list.cursor().startsWith(FORMER_CURSOR) ->
+      when list.cause() == 0
+          && (list.cursor().isEmpty() || list.cursor().startsWith(FORMER_CURSOR)) ->
         List.of(askFormer(list, OWNER_CURSOR));
       case null, default -> askOwner(requests);
     };
@@ -171,9 +179,8 @@ final class QueueGateway {
   }
 
   private Answer askFormer(Request request, String afterLastPage) {
-    if (request instanceof Request.ListJobs list) {
-      Answer.JobViews page = former.list(new Request.ListJobs(
-          list.status(), list.cursor().replace(FORMER_CURSOR, ""), list.limit()));
+    if (request instanceof Request.ListJobs list && list.cause() == 0) {
+      Answer.JobViews page = former.list(list.from(list.cursor().replace(FORMER_CURSOR, "")));
       return new Answer.JobViews(
           page.jobs(), page.next().isEmpty() ? afterLastPage : FORMER_CURSOR + page.next());
     }
@@ -191,7 +198,8 @@ final class QueueGateway {
         Math.max(old.lastGrant(), adopted.lastGrant()),
         adopted.nextStart(),
         adopted.permits(),
-        adopted.hasTaker());
+        adopted.hasTaker(),
+        adopted.hasChangedLimits());
   }
 
   /** Reads all pages. A job that is adopted meanwhile is on two of them. */

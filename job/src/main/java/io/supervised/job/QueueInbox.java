@@ -12,7 +12,9 @@ import io.supervised.job.Protocol.EarlyCallback;
 import io.supervised.job.Protocol.Letter;
 import io.supervised.job.Protocol.Mail;
 import io.supervised.job.owner.EntityPages;
+import io.supervised.job.owner.StorageRules;
 import io.supervised.spi.Inbox;
+import io.supervised.spi.OperatedUnder;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * stored and wire formats.
  */
 @Inbox
+@OperatedUnder(StorageRules.class)
 @SupervisedEntity(name = "supervised-queue-inbox", passivateAfter = "1m")
 public class QueueInbox {
 
@@ -71,6 +74,10 @@ public class QueueInbox {
       throw Messages.unknown(JobIds.describe(queue(), JobIds.parse(letter.subject())));
     }
   }
+
+  /** A node allows only the classes that a signature names, and a letter has its message as bytes. */
+  @ReadOnly
+  void allow(Protocol.ForOwner message) {}
 
   private List<Letter> deliver(Mail mail) {
     List<Letter> early = new ArrayList<>();

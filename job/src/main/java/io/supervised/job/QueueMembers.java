@@ -13,19 +13,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads each member of a {@link JobQueue} from the configuration, or else takes its annotated value. It reports an invalid one, and
  * returns a substitute so that the others are checked too.
+ *
+ * @param prefix of the keys
  */
 record QueueMembers(
     Class<?> handler,
-    String queue,
+    String prefix,
     Function<String, Optional<String>> settings,
     Consumer<String> problems) {
 
-  private static final String OFF = "off";
-  private static final String UNLIMITED = "unlimited";
+  static final String OFF = "off";
+  static final String UNLIMITED = "unlimited";
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST = Duration.ofDays(365);
 
@@ -43,11 +46,10 @@ record QueueMembers(
       "d", "(?i)days?");
 
   private String keyOf(String member) {
-    return "supervised.queue." + queue + "."
-        + member.replaceAll("\\p{Upper}", "-$0").toLowerCase(Locale.ROOT);
+    return prefix + member.replaceAll("\\p{Upper}", "-$0").toLowerCase(Locale.ROOT);
   }
 
-  private Optional<String> setting(String member) {
+  Optional<String> setting(String member) {
     return settings.apply(keyOf(member));
   }
 
@@ -65,6 +67,12 @@ record QueueMembers(
             .map(given -> given.equalsIgnoreCase(OFF) ? "" : given)
             .orElse(annotated))
         .filter(text -> !text.isEmpty());
+  }
+
+  boolean flag(String member, boolean annotated) {
+    String text = setting(member).orElse(Boolean.toString(annotated));
+    require(text.matches("(?i)true|false"), member, annotated, "true or false");
+    return Boolean.parseBoolean(text);
   }
 
   int limit(String member, int annotated) {
@@ -127,6 +135,11 @@ record QueueMembers(
         .findAny()
         .orElse(parts.group(2));
     return (parts.group(1).isEmpty() ? "1" : parts.group(1)) + unit;
+  }
+
+  @Nullable
+  Duration optionalDuration(String member, String annotated) {
+    return optional(member, annotated).map(text -> duration(member, text)).orElse(null);
   }
 
   Duration duration(String member, String annotated) {

@@ -5,6 +5,7 @@ import io.supervised.job.core.Exchange.Notice;
 import io.supervised.job.core.Exchange.Report;
 import io.supervised.job.core.Reply;
 import io.supervised.job.core.Reply.Grant;
+import io.supervised.job.core.Traits;
 import io.supervised.job.owner.QueueLink;
 import io.supervised.job.owner.Reporter;
 import java.util.ArrayDeque;
@@ -44,6 +45,7 @@ final class QueueRunner implements Reporter {
   private final QueueGateway gateway;
   private final QueueLink link;
   private final boolean hasLabels;
+  private final Traits traits;
 
   /** By their fences. */
   private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
@@ -69,6 +71,7 @@ final class QueueRunner implements Reporter {
     this.values = JobValues.of(worker.supervisor(), definition.handler());
     this.gateway = gateway;
     this.link = gateway.link();
+    this.traits = definition.traits(worker.local().beanClassOf(definition));
     this.hasLabels = worker.activation().nodeLabels().containsAll(definition.labels());
   }
 
@@ -118,6 +121,7 @@ final class QueueRunner implements Reporter {
         worker.self().node().name(),
         sequence,
         taking ? definition.limits() : null,
+        traits,
         received,
         attempts.size(),
         (int) Math.min(ahead, MOST_AHEAD),

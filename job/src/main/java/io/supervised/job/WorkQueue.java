@@ -9,8 +9,10 @@ import io.supervised.OverloadedException;
 import io.supervised.SerializationException;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.Protocol.Terms;
 import io.supervised.job.core.Answer;
 import io.supervised.job.core.Request;
+import io.supervised.job.core.Request.Existing;
 import io.supervised.job.core.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,14 +40,17 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
 
   private final QueueAccess queue;
   private final Placement placement;
+  private final Terms terms;
 
-  WorkQueue(QueueAccess queue, Placement placement) {
+  WorkQueue(QueueAccess queue, Placement placement, Terms terms) {
     this.queue = queue;
     this.placement = placement;
+    this.terms = terms;
   }
 
   /**
-   * Submits a job, unless one with this id exists, even one that has ended or has another input.
+   * Submits a job, unless one with this id exists, even one that has ended or has another input. {@link #replacing} and
+   * {@link #reusingIds} change that.
    *
    * <p>In a JTA transaction, the job exists if, and only after, that transaction commits. The store must be in a data source
    * that joins the transaction.
@@ -65,7 +70,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    */
   public Job<R> submit(String id, I input) {
     Subject job = Subject.job(JobIds.checked(id));
-    queue.submit(job, new Submission(queue.encode(input), placement));
+    queue.submit(job, new Submission(queue.encode(input), placement), terms);
     return new Job<>(queue, job);
   }
 
@@ -78,6 +83,37 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    */
   public Job<R> submit(I input) {
     return submit(UUID.randomUUID().toString(), input);
+  }
+
+  /**
+   * Submits a job as {@link #submit(String, Object)} does, and tells what that has done. Of concurrent submissions of a new id,
+   * exactly one creates the job. A repetition after an {@link OutcomeUnknownException} can find the job of the first call.
+   *
+   * @param id 1 to {@value #MAX_ID_LENGTH} characters
+   * @param input copied now; may be null
+   * @return the committed outcome
+   * @throws IllegalStateException in a JTA transaction, a unit of work or the call of an entity, whose outcome is known only
+   *     after its commit
+   */
+  public SubmitOutcome trySubmit(String id, I input) {
+    Subject job = Subject.job(JobIds.checked(id));
+    return queue.trySubmit(job, new Submission(queue.encode(input), placement), terms);
+  }
+
+  /**
+   * {@return a copy of the input of a job}
+   *
+   * @param job of this queue
+   * @throws JobNotActiveException if the job does not exist
+   * @throws IllegalStateException if it has succeeded, which deletes its input
+   * @throws IllegalArgumentException if it belongs to another queue
+   */
+  @SuppressWarnings({"unchecked", "NullAway"}) // it was submitted for this handler
+  public I inputOf(Job<R> job) {
+    if (!job.equals(new Job<R>(queue, job.subject()))) {
+      throw Messages.otherQueue(job, queue.name());
+    }
+    return (I) queue.reader().inputOf(job.subject());
   }
 
   /**
@@ -95,9 +131,13 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    *
    * @param id 1 to {@value #MAX_ID_LENGTH} characters, which is unrelated to the ids of jobs
    * @throws IllegalArgumentException if the id is invalid
+   * @throws IllegalStateException after {@link #replacing} or {@link #reusingIds}, which apply to single jobs
    */
   public Batch<I, R> batch(String id) {
-    return new Batch<>(queue, Subject.batch(JobIds.checked(id)), placement);
+    if (terms.existing() != Existing.KEEP) {
+      throw Messages.batchNotReplaced(id);
+    }
+    return new Batch<>(queue, Subject.batch(JobIds.checked(id)), placement, terms.lifetime());
   }
 
   /**
@@ -135,10 +175,14 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @throws IllegalArgumentException if it is further ahead
    */
   public WorkQueue<I, R> startingAt(Instant start) {
+    return with(placement.priority(), placement.key(), checkedStart(start), Duration.ZERO);
+  }
+
+  static Instant checkedStart(Instant start) {
     if (start.isAfter(Instant.now().plus(LONGEST_DELAY))) {
       throw Messages.startTooLate(start);
     }
-    return with(placement.priority(), placement.key(), start, Duration.ZERO);
+    return start;
   }
 
   /**
@@ -156,16 +200,52 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   }
 
   /**
+   * {@return this queue with submissions that take the place of any job with their id} With a {@linkplain #after delay}, that
+   * debounces a job. The new job has the input and the options of the last submission, all its attempts, and another idempotency
+   * key. Callbacks and waits for the old job pass to it. A running attempt is not interrupted, but its outcome is ignored, and the
+   * new job starts after it.
+   */
+  public WorkQueue<I, R> replacing() {
+    return with(Existing.REPLACE, terms.lifetime());
+  }
+
+  /**
+   * {@return this queue with submissions that take the place of a job that has ended} An id is then taken only while its job is
+   * scheduled, waits or runs. A submission that you repeat can therefore run twice. It overrides {@link #replacing}.
+   */
+  public WorkQueue<I, R> reusingIds() {
+    return with(Existing.REUSE_ENDED, terms.lifetime());
+  }
+
+  /**
+   * {@return this queue with submissions that are cancelled unless they start in time} The failure of such a job says so. A job
+   * that has begun an attempt no longer expires.
+   *
+   * @param wait 1 ms to 100 years, from the time at which the job is due
+   * @throws IllegalArgumentException if it is out of range
+   */
+  public WorkQueue<I, R> expiringAfter(Duration wait) {
+    if (wait.compareTo(Duration.ofMillis(1)) < 0 || wait.compareTo(LONGEST_DELAY) > 0) {
+      throw Messages.invalidLifetime(wait);
+    }
+    return with(terms.existing(), wait);
+  }
+
+  /**
    * {@return this queue, for requests that take effect whether or not the JTA transaction of their thread commits} That includes
    * the requests of the jobs and batches that it returns. A job can then start before the transaction's rows are visible.
    */
   public WorkQueue<I, R> outsideTransaction() {
-    return new WorkQueue<>(queue.outsideTransaction(), placement);
+    return new WorkQueue<>(queue.outsideTransaction(), placement, terms);
+  }
+
+  private WorkQueue<I, R> with(Existing existing, @Nullable Duration lifetime) {
+    return new WorkQueue<>(queue, placement, new Terms(existing, lifetime, false, false));
   }
 
   private WorkQueue<I, R> with(
       JobPriority priority, String key, @Nullable Instant start, Duration delay) {
-    return new WorkQueue<>(queue, new Placement(priority, key, start, delay));
+    return new WorkQueue<>(queue, new Placement(priority, key, start, delay), terms);
   }
 
   /**
@@ -174,7 +254,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @param status not null
    */
   public long count(JobStatus status) {
-    return ((Answer.Condition) queue.query(new Request.Survey())).count(status.toCore());
+    return ((Answer.Condition) queue.reader().query(new Request.Survey())).count(status.toCore());
   }
 
   /**
@@ -183,7 +263,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * @param status not null
    */
   public Stream<Job<R>> jobs(JobStatus status) {
-    return queue.jobs(status).map(job -> new Job<R>(queue, job));
+    return queue.reader().jobs(status).map(job -> new Job<R>(queue, job));
   }
 
   /**

@@ -1,7 +1,8 @@
 package io.supervised.job;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.supervised.job.AdminAccess.TOKEN;
+import static io.supervised.job.AdminAccess.textsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +11,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.Chromium;
-import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
@@ -18,9 +18,7 @@ import io.supervised.spi.WorkCatalog.QueueReading;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
 import io.supervised.workflow.Workflows;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,10 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
       OperatorTest.Rendering.class,
       OperatorTest.Checkout.class
     },
-    settings = {"supervised.admin.port=17790", "supervised.admin.token=" + OperatorTest.TOKEN})
+    settings = {"supervised.admin.port=17790", "supervised.admin.token=" + TOKEN})
 class OperatorTest {
-
-  static final String TOKEN = "only-for-operators";
 
   /** A part of each input and result. */
   private static final String PRIVATE = "4111-1111";
@@ -149,7 +144,7 @@ class OperatorTest {
         .contains(
             "{\"name\":\"mail\",\"state\":\"active\",\"scheduled\":1,\"waiting\":1,\"running\":1,"
                 + "\"succeeded\":1,\"failed\":1,\"cancelled\":1,\"oldestWaiting\":\""
-                + values("time", command("queues", "mail", "--json")).get(0)
+                + textsOf("time", command("queues", "mail", "--json")).get(0)
                 + "\",\"actions\":[\"pause\"]}",
             "{\"name\":\"rendering\",\"state\":\"active\",\"scheduled\":0,\"waiting\":0,")
         .containsOnlyOnce("oldestWaiting");
@@ -158,8 +153,8 @@ class OperatorTest {
     for (JobStatus each : JobStatus.values()) {
       String status = each.label();
       String listed = command("queues", "mail", "--status=" + status, "--json");
-      assertThat(values("id", listed)).containsExactly(status);
-      String child = values("child", listed).get(0);
+      assertThat(textsOf("id", listed)).containsExactly(status);
+      String child = textsOf("child", listed).get(0);
       assertThat(listed + command("inspect", child)).contains(each.name()).doesNotContain(PRIVATE);
     }
     assertThat(command("state", "supervised-queue/mail"))
@@ -183,7 +178,8 @@ class OperatorTest {
   @Test
   void an_operator_cancels_and_retries_jobs() {
     submitOneOfEachStatus();
-    assertThat(command("queues", "mail", "--status=failed", "--json")).contains("[\"retry\"]");
+    assertThat(command("queues", "mail", "--status=failed", "--json"))
+        .contains("[\"retry\",\"delete\"]");
     assertThat(command("queues", "mail", "--status=running", "--json")).contains("[\"cancel\"]");
 
     command("act", "supervised-job/mail/scheduled", "cancel");
@@ -257,7 +253,7 @@ class OperatorTest {
     startRuns();
 
     assertThat(command("workflows")).containsPattern("checkout +2 +1 +1 +0 +0");
-    assertThat(values("id", command("workflows", "checkout", "--json")))
+    assertThat(textsOf("id", command("workflows", "checkout", "--json")))
         .containsExactly("newer", "older");
     assertThat(command("workflows", "checkout", "--status=stuck", "--json"))
         .contains("\"child\":\"checkout/buggy\"", "[\"resume\",\"cancel\"]");
@@ -372,8 +368,8 @@ class OperatorTest {
       page.awaitText("#nodes", node.name());
       assertThat(
               page.evaluate(
-                  "performance.getEntriesByType('resource').some(each => each.name.includes('api/work/'))"))
-          .as("counts that are not shown")
+                  "performance.getEntriesByType('resource').some(each => each.name.includes('api/work/workflows'))"))
+          .as("costly counts that are not shown")
           .isEqualTo("false");
 
       pageThroughJobs(page);
@@ -441,18 +437,8 @@ class OperatorTest {
   }
 
   private static void check(Chromium page, String screenshot) throws IOException {
-    for (int width : List.of(390, 1440)) {
-      page.resize(width, 1300);
-      page.screenshot(Path.of("target", "screenshots", screenshot + "-" + width + ".png"));
-      assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth"))
-          .as("fits the window")
-          .isEqualTo("true");
-    }
-    assertThat(page.evaluate("document.images.length"))
-        .as("elements from markup")
-        .isEqualTo("0");
+    AdminAccess.checkLayout(page, screenshot);
     assertThat(page.evaluate("document.body.textContent")).doesNotContain(PRIVATE);
-    assertThat(page.errors()).isEmpty();
   }
 
   /** Items with equal times would be ordered by their ids. */
@@ -499,19 +485,11 @@ class OperatorTest {
           new ArrayList<>(List.of(kind, group, "--status=" + status, "--limit=2", "--json"));
       next.forEach(cursor -> words.add("--from=" + cursor));
       String page = command(words.toArray(String[]::new));
-      pages.add(values("id", page));
-      next = values("next", page);
+      pages.add(textsOf("id", page));
+      next = textsOf("next", page);
       assertThat(page).contains("\"more\":" + !next.isEmpty());
     } while (!next.isEmpty());
     return pages;
-  }
-
-  private static List<String> values(String member, String json) {
-    return Pattern.compile("\"" + member + "\":\"([^\"]*)\"")
-        .matcher(json)
-        .results()
-        .map(match -> match.group(1))
-        .toList();
   }
 
   private static void assertRefused(int status, HttpResponse<String> response) {
@@ -530,16 +508,10 @@ class OperatorTest {
   }
 
   private String url() {
-    return node.get(ClusterSupervisor.class).adminUrl().orElseThrow();
+    return new AdminAccess(node).url();
   }
 
   private String command(String... words) {
-    List<String> arguments = new ArrayList<>(List.of(words));
-    arguments.add("--url=" + url());
-    arguments.add("--token=" + TOKEN);
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
-    PrintStream stream = new PrintStream(output, true, UTF_8);
-    CommandRunner.run(false, stream, stream, arguments.toArray(String[]::new));
-    return output.toString(UTF_8);
+    return new AdminAccess(node).command(words);
   }
 }

@@ -9,11 +9,11 @@ import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,9 +49,8 @@ class QueueDefinitionTest {
     assertThat(queue.name()).isEqualTo("valid");
     assertThat(queue.limits()).isEqualTo(new Limits(500, 200, JobQueue.UNLIMITED, 5, 1_000_000));
     assertThat(queue.timeout()).hasMinutes(2);
-    assertThat(Stream.of(1, 2, 3, 4, 5_000)
-            .map(attempt -> queue.backoffAfter(attempt).toSeconds()))
-        .containsExactly(10L, 20L, 40L, 60L, 60L);
+    assertThat(queue.backoff()).hasSeconds(10);
+    assertThat(queue.maxBackoff()).hasMinutes(1);
   }
 
   @ParameterizedTest
@@ -76,7 +75,7 @@ class QueueDefinitionTest {
 
   @Test
   void the_configuration_overrides_each_member() {
-    Map<String, String> all = Map.of(
+    Map<String, String> all = new HashMap<>(Map.of(
         "concurrency", "8",
         "per-node", "3",
         "per-key", "2",
@@ -86,19 +85,23 @@ class QueueDefinitionTest {
         "max-attempts", "4",
         "backoff", "2s",
         "max-backoff", "3s",
-        "capacity", "9");
+        "capacity", "9"));
+    all.putAll(Map.of("keep-order", "TRUE", "retention", "7d"));
 
     assertThat(configured(Valid.class, all))
         .isEqualTo(new QueueDefinition(
             Valid.class,
             "valid",
             new Limits(8, 3, 2, 7, 60_000_000),
+            false,
+            true,
             Set.of("gpu", "eu"),
             Duration.ofHours(1),
             4,
             Duration.ofSeconds(2),
             Duration.ofSeconds(3),
-            9));
+            9,
+            Duration.ofDays(7)));
   }
 
   @Test

@@ -62,7 +62,8 @@ class RenamedQueueTest {
                 node.get(Gateways.class),
                 QueueDefinition.of(Mailer.class, _ -> Optional.empty()),
                 Set.of()),
-            Protocol.Placement.USUAL)
+            Protocol.Placement.USUAL,
+            Protocol.Terms.PLAIN)
         .submit("1", "left");
 
     assertThatThrownBy(() -> jobs.of(Postman.class).submit("1", "refused"))

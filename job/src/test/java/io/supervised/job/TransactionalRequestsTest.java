@@ -38,6 +38,7 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transactional;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -509,5 +510,24 @@ class TransactionalRequestsTest {
 
     await().atMost(SOON).until(() -> b.get(Office.class).heard().size() == 2);
     assertThat(b.get(Office.class).heard()).containsExactly("plain", "committed");
+  }
+
+  @Test
+  void only_a_committed_transaction_replaces_or_moves_a_job() throws Exception {
+    WorkQueue<String, String> debounced = confirmations(a).replacing().after(Duration.ofDays(1));
+    commit(() -> {
+      debounced.submit("debounced", "first");
+      debounced.submit("debounced", "second");
+    });
+    commit(
+        () -> confirmations(b).replacing().after(Duration.ofDays(1)).submit("debounced", "third"));
+    rollBack(() -> {
+      debounced.submit("debounced", "undone");
+      assertThatThrownBy(() -> debounced.trySubmit("debounced", "refused"))
+          .hasMessageContaining("SUPV08984");
+    });
+    commit(() -> debounced.job("debounced").startAt(Instant.EPOCH));
+
+    assertThat(Shop.resultOf(debounced.job("debounced"))).isEqualTo("confirmed third");
   }
 }

@@ -142,6 +142,18 @@ public final class TestCluster {
     lapse.awaitDeliveries();
   }
 
+  /**
+   * Waits until no job of a queue waits or runs, including those of committed transactions and those that its jobs submit. It does
+   * not wait for scheduled jobs, such as those in a backoff; let their time {@link #elapse}.
+   *
+   * @param queue its name
+   * @throws IllegalArgumentException if there is no such queue
+   * @throws AssertionError if it still has such jobs after a minute
+   */
+  public synchronized void awaitEmptyQueue(String queue) {
+    lapse.awaitEmptyQueue(queue);
+  }
+
   private Stream<ClusterSupervisor> engines() {
     return members().map(TestNode::engine);
   }

@@ -66,6 +66,17 @@ public final class TestControl {
   }
 
   /**
+   * Waits until no job of a queue waits or runs, as {@link TestCluster#awaitEmptyQueue} does.
+   *
+   * @param queue its name
+   * @throws IllegalArgumentException if there is no such queue
+   * @throws AssertionError if it still has such jobs after a minute
+   */
+  public synchronized void awaitEmptyQueue(String queue) {
+    time.awaitEmptyQueue(queue);
+  }
+
+  /**
    * Terminates all children of all supervisors, active or passivated, with their states, reminders and idempotency keys. Then starts the
    * children that start automatically, with empty states. Children that the application has started with {@link Supervisor#startChild}
    * are not started again. The clock is not set back.

@@ -9,6 +9,8 @@ import io.supervised.engine.feature.watch.Watches;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.node.probe.NodeProbe.Progress;
+import io.supervised.spi.JobCatalog;
+import io.supervised.spi.WorkCatalog.Group;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -93,6 +95,40 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<ClusterSupervisor>> supervi
       }
       LockSupport.parkNanos(LONGEST_PAUSE);
     }
+  }
+
+  /** A job can submit a further one by a delivery, so the queue must still be empty after those. */
+  void awaitEmptyQueue(String queue) {
+    long since = System.nanoTime();
+    for (int empty = 0; empty < 2; ) {
+      awaitDeliveries();
+      Map<String, Long> counts = countsOf(queue);
+      long left = counts.getOrDefault("waiting", 0L) + counts.getOrDefault("running", 0L);
+      if (left > 0 && System.nanoTime() - since > PATIENCE.toNanos()) {
+        throw new AssertionError(
+            "The queue '" + queue + "' has the jobs " + counts + " after "
+                + Durations.format(PATIENCE)
+                + ". Check that it is not paused, and that a node has its labels. If its jobs wait for its rate, or for the backoff of an earlier one of their key, let that time elapse");
+      }
+      empty = left == 0 ? empty + 1 : 0;
+      LockSupport.parkNanos(LONGEST_PAUSE);
+    }
+  }
+
+  private Map<String, Long> countsOf(String queue) {
+    List<Group> queues = supervisors
+        .get()
+        .limit(1)
+        .flatMap(node -> node.catalogs().all().stream())
+        .filter(JobCatalog.class::isInstance)
+        .flatMap(catalog -> catalog.groups().stream())
+        .toList();
+    return queues.stream()
+        .filter(group -> group.name().equals(queue))
+        .findAny()
+        .orElseThrow(() -> new IllegalArgumentException("There is no queue '" + queue
+            + "'. Use one of " + queues.stream().map(Group::name).toList()))
+        .counts();
   }
 
   private Scan awaitIdle() {

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 @Coordination
 @ApplicationScoped
-@RequiredBeans({LockChild.class, HeldLocks.class})
+@RequiredBeans({LockChild.class, SemaphoreChild.class, HeldLocks.class})
 public class FencedLocks {
 
   private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 @Coordination
 @ApplicationScoped
-@RequiredBeans(SemaphoreChild.class)
+@RequiredBeans({LockChild.class, SemaphoreChild.class, HeldLocks.class})
 public class FencedSemaphores {
 
   /** The greatest number of permits of a semaphore. */

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * <b>Internal:</b> shows and releases locks for operators. It reads their saved states, because a held lock may be
+ * <b>Internal:</b> shows locks and semaphores to operators, and releases locks. It reads their saved states, because a held lock may be
  * passivated, and a call would activate it or create an unknown one. Thread-safe.
  */
 @ApplicationScoped
@@ -32,6 +32,23 @@ public class HeldLocks implements LockCatalog {
   public List<HeldLock> held(SavedStates states) {
     return states.childrenOf(LockChild.class).stream()
         .flatMap(child -> lockOf(child).flatMap(name -> find(states, name)).stream())
+        .toList();
+  }
+
+  @Override
+  public List<HeldLock> permits(SavedStates states) {
+    List<ClusterNode> members = supervisor.nodes();
+    return states.childrenOf(SemaphoreChild.class).stream()
+        .flatMap(child ->
+            states.read(SemaphoreChild.class, child, SemaphoreChild.View.class).stream()
+                .flatMap(state -> state.held().stream())
+                .filter(permit -> members.contains(permit.claim().node()))
+                .map(permit -> new HeldLock(
+                    child.substring(SemaphoreChild.BEAN.length() + 1),
+                    permit.fence(),
+                    permit.claim().node(),
+                    Optional.of(permit.claim().owner()),
+                    Optional.empty())))
         .toList();
   }
 

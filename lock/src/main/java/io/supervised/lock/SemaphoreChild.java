@@ -45,6 +45,9 @@ public class SemaphoreChild {
 
   record Permit(Claim claim, long fence) {}
 
+  /** The kept field that operators see. */
+  record View(List<Permit> held) {}
+
   @Inject
   ChildContext self;
 

@@ -60,6 +60,18 @@ class LockCommandsTest {
   }
 
   @Test
+  void the_held_permits_of_a_semaphore_are_listed_beside_the_locks() throws InterruptedException {
+    try (Hold permit =
+        node.get(FencedSemaphores.class).tryAcquire("licences", 3, SOON).orElseThrow()) {
+
+      assertThat(command("locks", "--json"))
+          .contains("\"semaphores\":[{\"name\":\"licences\",\"fence\":" + permit.fence());
+      assertThat(command("locks", "other")).doesNotContain("licences");
+    }
+    assertThat(command("locks")).doesNotContain("licences");
+  }
+
+  @Test
   void an_operator_sees_the_holder_of_a_passivated_lock_and_releases_it()
       throws InterruptedException {
     Hold stuck = lock("stock/eu west");

@@ -67,10 +67,9 @@ final class Operation {
     failure = Failure.of(name, thrown);
   }
 
-  /** Returns the delay before the next attempt. */
-  Duration refused(Throwable refusal) {
+  void refused(Throwable refusal) {
     failure = Failure.of(name, refusal);
-    return AFTER_REFUSAL.delayAfter(++refusals);
+    refusals++;
   }
 
   boolean mayStemFromFinally() {

@@ -66,5 +66,10 @@ abstract class OperatorLimits implements OperatorRules {
     public String terminationWarning() {
       return Messages.INBOX_TERMINATION;
     }
+
+    @Override
+    public boolean isInternal() {
+      return true;
+    }
   }
 }

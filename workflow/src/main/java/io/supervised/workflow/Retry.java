@@ -1,5 +1,6 @@
 package io.supervised.workflow;
 
+import io.supervised.spi.Failures;
 import java.time.Duration;
 
 /**
@@ -7,7 +8,8 @@ import java.time.Duration;
  * and neither does one that ends because the node has refused a call under overload or in an outage.
  *
  * @param attempts including the first; at least 1
- * @param backoff the delay after the first failure, which doubles with each further one; not negative
+ * @param backoff the delay after the first failure, which doubles with each further one; not negative. Each delay is longer
+ *     by a random share of up to a quarter, within the limit.
  * @param maxBackoff the longest delay; at least {@code backoff}
  */
 public record Retry(int attempts, Duration backoff, Duration maxBackoff) {
@@ -32,10 +34,7 @@ public record Retry(int attempts, Duration backoff, Duration maxBackoff) {
     }
   }
 
-  Duration delayAfter(int failures) {
-    long factor = 1L << Math.min(failures - 1, 62);
-    return backoff.compareTo(maxBackoff.dividedBy(factor)) > 0
-        ? maxBackoff
-        : backoff.multipliedBy(factor);
+  Duration delayAfter(int failed, Failures failures) {
+    return failures.retryDelay(backoff, maxBackoff, failed);
   }
 }

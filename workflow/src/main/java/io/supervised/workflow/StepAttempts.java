@@ -106,7 +106,8 @@ final class StepAttempts {
           ? new WorkflowFailure(Failure.of(step.name, failed))
           : failed;
     } else if (Failure.isRefusal(failed, failures)) {
-      step.time = clock.after(step.refused(failed));
+      step.refused(failed);
+      step.time = clock.after(Operation.AFTER_REFUSAL.delayAfter(step.refusals, failures));
       if (step.refusals == Operation.AFTER_REFUSAL.attempts()) {
         Messages.logRefused(self.name(), step, failures.forLog(failed));
       }
@@ -118,7 +119,7 @@ final class StepAttempts {
         Messages.logLastAttempt(self.name(), step, failures.forLog(failed));
         step.end(State.FAILED, clock.now());
       } else {
-        step.time = clock.after(retry.delayAfter(step.attempts));
+        step.time = clock.after(retry.delayAfter(step.attempts, failures));
       }
     }
   }

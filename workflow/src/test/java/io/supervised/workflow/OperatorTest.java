@@ -87,7 +87,7 @@ class OperatorTest extends ScriptedRuns {
     deploy(steps -> effect(steps, "charge"));
     command("retry", "--bean=scripted");
     assertEnded(WorkflowStatus.COMPLETED, "charge");
-    assertThat(command("act", "scripted/" + id, "cancel")).contains("action", "[]");
+    assertThat(command("act", "scripted/" + id, "cancel")).contains("SUPV07215", "none");
 
     playUntilStuck();
     command("act", "scripted/" + id, "cancel");
@@ -119,6 +119,21 @@ class OperatorTest extends ScriptedRuns {
     passivate(child);
     other.stop();
     awaitProblem("workflow-stuck");
+  }
+
+  @Test
+  void the_stuck_runs_of_all_nodes_are_one_problem() {
+    TestNode other = cluster.start();
+    for (TestNode host : List.of(cluster.node(0), other)) {
+      playUntilStuck();
+      command("move", "scripted/" + id, host.name());
+    }
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(command("problems", "--json"))
+            .containsOnlyOnce("\"kind\":\"workflow-stuck\"")
+            .contains("\"reportedBy\":\"node-0, node-1\"", "stuck workflow runs is 2"));
   }
 
   @Test
@@ -254,7 +269,7 @@ class OperatorTest extends ScriptedRuns {
       page.awaitText("#stuck", id);
       page.screenshot(Path.of("target/screenshots/stuck-runs.png"));
       page.click("#stuck button");
-      page.awaitText("#child-facts .badge.bad", "stuck");
+      page.awaitText("#view-facts", "STUCK");
       page.awaitText("#child-deliveries", "reminder:workflow-stuck", "Retry");
       assertThat(page.evaluate("document.getElementById('child').innerText"))
           .doesNotContain("Discard");
@@ -263,7 +278,7 @@ class OperatorTest extends ScriptedRuns {
       page.evaluate("window.confirm = () => true; ''");
       page.click("#view-actions [value=cancel]");
       page.awaitText("#child-view", "CANCELLED", "refund");
-      page.awaitText("#child-facts .badge.good", "active");
+      assertThat(page.awaitText("#child-facts", "Node")).doesNotContain("active");
       assertThat(page.errors()).isEmpty();
     }
   }

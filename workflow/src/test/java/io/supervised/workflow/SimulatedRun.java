@@ -4,6 +4,7 @@ import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.engine.NodeFailures;
+import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.ValueCodec;
@@ -134,7 +135,7 @@ final class SimulatedRun {
       case "id", "name" -> journal == null ? "run" : journal.run.toString();
       case "isActive", "awaitCommittedUnits", "cancelReminder" -> true;
       case "child", "parkReminder" -> null;
-      case "failures" -> new NodeFailures();
+      case "failures" -> new NodeFailures(() -> RetryDelays.EXACT);
       case "sendReliably" -> mail.add((RunMail) arguments[1]);
       case "read" ->
         Optional.of(new WorkflowInbox.Contents(

@@ -63,7 +63,6 @@ class StepsTest extends ScriptedRuns {
     assertEnded(COMPLETED);
     assertThat(keys).hasSize(4).filteredOn(keys.get(0)::equals).hasSize(3);
     assertThat(seen).containsExactly("Optional[charge]slowtrue");
-    assertThat(Retry.DEFAULT.delayAfter(Integer.MAX_VALUE)).isEqualTo(Retry.DEFAULT.maxBackoff());
   }
 
   @Test

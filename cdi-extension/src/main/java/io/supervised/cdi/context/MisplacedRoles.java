@@ -29,7 +29,9 @@ final class MisplacedRoles {
 
   /** {@code containerChecks} tells whether the container applies the annotations to the handler's other methods. */
   static Stream<String> ofHandler(Class<?> handler, boolean containerChecks) {
+    // No caller asks for an optional method, so no role is checked for it.
     Set<Method> invoked = Declarations.handlerMethodsOf(handler)
+        .filter(method -> !method.isDefault())
         .flatMap(method -> Declarations.of(handler, method).methods().stream())
         .collect(Collectors.toSet());
     boolean secured = containerChecks

@@ -37,7 +37,7 @@ import io.supervised.faults.combination.feature.NestedRefusals;
 import io.supervised.faults.combination.feature.Overload;
 import io.supervised.faults.combination.feature.OverloadedUnits;
 import io.supervised.faults.combination.feature.PassedEntities;
-import io.supervised.faults.combination.feature.PausedJobs;
+import io.supervised.faults.combination.feature.PausedTimers;
 import io.supervised.faults.combination.feature.Permits;
 import io.supervised.faults.combination.feature.Queries;
 import io.supervised.faults.combination.feature.QueuedJobs;
@@ -109,7 +109,7 @@ final class Catalog {
         new Overload(),
         new OverloadedUnits(),
         new PassedEntities(),
-        new PausedJobs(),
+        new PausedTimers(),
         new Permits(),
         new Queries(),
         new QueuedJobs(),

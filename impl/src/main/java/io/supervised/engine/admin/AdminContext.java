@@ -29,4 +29,5 @@ public record AdminContext(
     Supplier<NodeHealth> health,
     List<Setting> settings,
     Supplier<FormatReport> formats,
-    Supplier<Optional<Instant>> lastBackup) {}
+    Supplier<Optional<Instant>> lastBackup,
+    Supplier<Optional<String>> firstStuckRun) {}

@@ -11,8 +11,10 @@ import io.supervised.engine.admin.RecentEvents.RecordedEvent;
 import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.admin.operator.LibraryRules;
 import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,18 +30,37 @@ public record AdminReports(
     ChildCounter counts,
     PassivatedChildren passivated,
     TrafficReport traffic,
-    RecentEvents events) {
+    RecentEvents events,
+    LibraryRules libraries) {
   private static final int LAST_EVENTS = 50;
 
   record Page(List<?> children, boolean more, Optional<String> next) {}
 
-  /** Returns a page of children, or the first matches if there is a filter. */
+  /** The internal beans of libraries appear on request, and while one of their children does not run. */
+  List<ChildCounter.Bean> beans(Request request) {
+    return traffic.beans().stream()
+        .filter(row -> request.isSet("internal")
+            || !libraries.isInternal(row.bean() + "/")
+            || row.figures().active() < row.figures().children())
+        .toList();
+  }
+
+  /**
+   * Returns a page of children, or the first matches if there is a filter. The internal children of libraries appear on request, in
+   * the list of their bean, and while they fail.
+   */
   Page children(Request request) {
+    Predicate<String> listed =
+        request.isSet("internal") || request.optional("bean").isPresent()
+            ? _ -> true
+            : child -> !libraries.isInternal(child);
+    Predicate<ChildInfo> shown =
+        child -> listed.test(child.name()) || child.state() != ChildState.ACTIVE;
     Map<String, String> query = request.parameters();
     int limit = request.limit();
     String state = query.get("state");
     if (PassivatedReport.STATE.equalsIgnoreCase(state)) {
-      return new PassivatedReport(supervisor, passivated).children(query, limit);
+      return new PassivatedReport(supervisor, passivated).children(query, listed, limit);
     }
     if (state != null
         && Stream.of(ChildState.values())
@@ -55,7 +76,7 @@ public record AdminReports(
       List<ChildInfo> found = supervisor
           .streamChildren()
           .map(counts::current)
-          .filter(wanted)
+          .filter(wanted.and(shown))
           .limit(limit + 1L)
           .toList();
       return new Page(
@@ -63,8 +84,14 @@ public record AdminReports(
           found.size() > limit,
           Optional.empty());
     }
-    ChildPage page = supervisor.children(query.get("from"), limit);
-    return new Page(rows(page.children()), page.next().isPresent(), page.next());
+    List<ChildInfo> found = new ArrayList<>();
+    Optional<String> next = request.optional("from");
+    do {
+      ChildPage page = supervisor.children(next.orElse(null), limit - found.size());
+      page.children().stream().filter(shown).forEach(found::add);
+      next = page.next();
+    } while (next.isPresent() && found.size() < limit);
+    return new Page(rows(found), next.isPresent(), next);
   }
 
   private static Predicate<ChildInfo> has(

@@ -67,6 +67,7 @@ public final class AdminRoutes {
         "page-child.js",
         "page-deliveries.js",
         "page-navigation.js",
+        "page-queue.js",
         "page-work.js")) {
       routes.get("/" + script, PUBLIC, page(script, "text/javascript"));
     }
@@ -75,13 +76,13 @@ public final class AdminRoutes {
 
     Supervisor supervisor = node.supervisor();
     ChildCounter counts = new ChildCounter(supervisor, node.passivated(), System::nanoTime);
-    StatusReport status = new StatusReport(node, counts);
+    StatusReport status = new StatusReport(node, counts, libraries);
     TrafficReport traffic = new TrafficReport(supervisor, counts, node.monitor(), node.activity());
     AdminReports reports =
-        new AdminReports(supervisor, counts, node.passivated(), traffic, node.events());
+        new AdminReports(supervisor, counts, node.passivated(), traffic, node.events(), libraries);
     routes.report("/api/status", request -> status.status());
     routes.report("/api/problems", request -> status.problems());
-    routes.report("/api/beans", request -> traffic.beans());
+    routes.report("/api/beans", request -> reports.beans(request));
     routes.report("/api/top", request -> traffic.top(request));
     routes.report("/api/settings", request -> node.settings());
     routes.report("/api/plan", request -> AdminReports.moves(supervisor.planRebalance()));
@@ -125,6 +126,7 @@ public final class AdminRoutes {
   private static Response terminate(
       Predicate<String> termination, LibraryRules libraries, Request request) {
     String child = request.required("name");
+    libraries.checkTermination(child);
     record Result(boolean done, Optional<String> warning) {}
     return termination.test(child)
         ? Response.of(new Result(true, libraries.terminationWarning(child)))

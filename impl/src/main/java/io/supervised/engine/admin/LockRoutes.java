@@ -14,14 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The routes that show the held locks of a {@link LockCatalog}, and release one by force. */
+/** The routes that show the held locks and permits of a {@link LockCatalog}, and release a lock by force. */
 public record LockRoutes(Optional<LockCatalog> catalog, SavedStates states) {
 
   public void addTo(AdminRouteTable routes) {
-    routes.report("/api/locks", request -> list(locks().held(states)));
+    routes.report("/api/locks", request -> list(locks().held(states), locks().permits(states)));
     routes.report(
         "/api/locks/{name}",
-        request -> list(locks().find(states, request.required("name")).stream().toList()));
+        request -> list(
+            locks().find(states, request.required("name")).stream().toList(),
+            locks().permits(states).stream()
+                .filter(permit -> permit.name().equals(request.required("name")))
+                .toList()));
     routes.post("/api/locks/{name}/release", this::release, "fence");
   }
 
@@ -49,10 +53,14 @@ public record LockRoutes(Optional<LockCatalog> catalog, SavedStates states) {
     return given.stream().mapToLong(Long::parseLong).findFirst();
   }
 
-  private record Report(int held, List<Row> locks) {}
+  private record Report(int held, List<Row> locks, Optional<List<Row>> semaphores) {}
 
-  private static Report list(List<HeldLock> held) {
-    return new Report(held.size(), held.stream().map(LockRoutes::row).toList());
+  private static Report list(List<HeldLock> held, List<HeldLock> permits) {
+    return new Report(
+        held.size(),
+        held.stream().map(LockRoutes::row).toList(),
+        Optional.of(permits.stream().map(LockRoutes::row).toList())
+            .filter(rows -> !rows.isEmpty()));
   }
 
   private record Row(

@@ -5,6 +5,7 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.spi.Operable;
@@ -16,7 +17,10 @@ import java.util.Optional;
 
 /** The routes that show the view of an {@link Operable} entity or of an item of a {@link WorkCatalog}, and pass an action to it. */
 public record OperableRoutes(
-    Supervisor supervisor, List<SupervisedBean> beans, List<WorkCatalog> catalogs) {
+    Supervisor supervisor,
+    List<SupervisedBean> beans,
+    List<WorkCatalog> catalogs,
+    ClusterOperator cluster) {
 
   public void addTo(AdminRouteTable routes) {
     for (String child : AdminRoutes.CHILD_PATHS) {
@@ -28,6 +32,13 @@ public record OperableRoutes(
   /** What a library serves under this name without an entity. It hides an entity of that name. */
   public Optional<Operable> item(String child) {
     return catalogs.stream().flatMap(catalog -> catalog.item(child).stream()).findFirst();
+  }
+
+  /** The names of the items that have this id. */
+  public List<String> itemsWithId(String id) {
+    return catalogs.stream()
+        .flatMap(catalog -> catalog.itemsWithId(id).stream())
+        .toList();
   }
 
   /** Decides by the full name, which may begin with that of a supervisor. */
@@ -51,9 +62,13 @@ public record OperableRoutes(
     String action = request.required("action");
     List<String> offered = operableOf(request).operatorView().actions();
     if (!offered.contains(action)) {
-      throw AdminLog.LOG.invalid("action", action, "one of " + offered);
+      throw AdminLog.LOG.notOffered(
+          request.required("name"),
+          action,
+          offered.isEmpty() ? "none" : String.join(", ", offered));
     }
     operableOf(request).performOperatorAction(action);
+    cluster.recordAction(request.required("name"), action);
     return Response.of(Map.of("done", true));
   }
 
@@ -64,7 +79,12 @@ public record OperableRoutes(
 
   private Operable entity(String child) {
     if (!isOperable(child)) {
-      throw AdminLog.LOG.invalid("name", child, "that of an entity which implements Operable");
+      List<String> meant = itemsWithId(child);
+      throw AdminLog.LOG.invalid(
+          "name",
+          child,
+          "that of a job, a run or an entity which implements Operable"
+              + (meant.isEmpty() ? "" : ", such as " + meant.getFirst()));
     }
     return ((ChildReference<Operable>) supervisor.child(Operable.class, child))
         .existingOnly()

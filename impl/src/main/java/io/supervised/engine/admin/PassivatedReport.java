@@ -6,9 +6,11 @@ import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminReports.Page;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.segment.directory.PassivatedChildren;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Lists passivated children without activating them. They run on no node, so they have only a name and a bean. */
 public record PassivatedReport(Supervisor supervisor, PassivatedChildren passivated) {
@@ -16,21 +18,34 @@ public record PassivatedReport(Supervisor supervisor, PassivatedChildren passiva
   public static final String STATE = "PASSIVATED";
 
   /** Returns a page, or the first matches if there is a filter, as for other children. */
-  Page children(Map<String, String> query, int limit) {
+  Page children(Map<String, String> query, Predicate<String> listed, int limit) {
     if (query.containsKey("node")) {
       throw AdminLog.LOG.invalid(
           "node", query.get("node"), "none, since passivated children run on no node");
     }
     if (!query.containsKey("name") && !query.containsKey("bean")) {
-      PassivatedPage page = supervisor.passivatedChildren(query.get("from"), limit);
-      return new Page(rows(page.children()), page.next().isPresent(), page.next());
+      return page(Optional.ofNullable(query.get("from")), listed, limit);
     }
     String part = AdminReports.lowerCase(query.getOrDefault("name", ""));
     List<PassivatedChild> found = passivated
-        .search(query.get("bean"), name -> AdminReports.lowerCase(name).contains(part), limit + 1)
+        .search(
+            query.get("bean"),
+            name -> listed.test(name) && AdminReports.lowerCase(name).contains(part),
+            limit + 1)
         .children();
     return new Page(
         rows(found.stream().limit(limit).toList()), found.size() > limit, Optional.empty());
+  }
+
+  private Page page(Optional<String> from, Predicate<String> listed, int limit) {
+    List<PassivatedChild> found = new ArrayList<>();
+    Optional<String> next = from;
+    do {
+      PassivatedPage page = supervisor.passivatedChildren(next.orElse(null), limit - found.size());
+      page.children().stream().filter(child -> listed.test(child.name())).forEach(found::add);
+      next = page.next();
+    } while (next.isPresent() && found.size() < limit);
+    return new Page(rows(found), next.isPresent(), next);
   }
 
   private static List<?> rows(List<PassivatedChild> children) {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,8 @@ public final class RecentEvents implements EventHistory {
 
   /** Small, because these events are sent to other nodes. */
   private static final int MAX_LOCAL_EVENTS = 1_000;
+
+  private static final String ACTION = "operator";
 
   private static final int DUPLICATE_WINDOW_SECONDS = 10;
 
@@ -97,7 +100,12 @@ public final class RecentEvents implements EventHistory {
   /** Records a node event that happened the given duration ago. */
   void add(String kind, ClusterNode node, String detail, Duration ago) {
     Instant at = now().minusMillis(ago.toMillis());
-    add(at, kind, Optional.empty(), node, detail, node.incarnation());
+    add(at, kind, Optional.empty(), node.name(), detail, node.incarnation());
+  }
+
+  /** Records what an operator has done through a node. The child is empty unless that concerns one. */
+  public void acted(UUID id, String via, String child, String action) {
+    add(now(), ACTION, Optional.of(child).filter(name -> !name.isEmpty()), via, action, id);
   }
 
   /** Records a start with the time that the child's node reports, unless that clock is so far off that it would disorder the history. */
@@ -112,7 +120,7 @@ public final class RecentEvents implements EventHistory {
   }
 
   private void add(Instant at, String kind, ChildEvent child, String detail) {
-    add(at, kind, Optional.of(child.name()), child.node(), detail, child.token());
+    add(at, kind, Optional.of(child.name()), child.node().name(), detail, child.token());
   }
 
   /** Records an event of a local child. Other nodes may never receive it, because writes during a network partition can be lost. */
@@ -143,14 +151,14 @@ public final class RecentEvents implements EventHistory {
       Instant at,
       String kind,
       Optional<String> child,
-      ClusterNode node,
+      String node,
       String detail,
       Object subjectId) {
     if (events.size() == MAX_EVENTS) {
       events.removeFirst();
     }
     last++;
-    events.addLast(new RecordedEvent(last, at, kind, child, node.name(), detail, subjectId));
+    events.addLast(new RecordedEvent(last, at, kind, child, node, detail, subjectId));
   }
 
   /** The events that follow a number, oldest first, so that a reader can continue from the last one. */
@@ -171,8 +179,9 @@ public final class RecentEvents implements EventHistory {
   /** Returns the events of a child together with those of nodes and the quorum: the newest up to the limit, oldest first. */
   synchronized List<RecordedEvent> about(String child, int limit) {
     return newest(
-        CausalOrder.of(
-            deduplicate(known().filter(event -> event.child().map(child::equals).orElse(true)))),
+        CausalOrder.of(deduplicate(known()
+            .filter(
+                event -> event.child().map(child::equals).orElse(!event.kind().equals(ACTION))))),
         limit);
   }
 

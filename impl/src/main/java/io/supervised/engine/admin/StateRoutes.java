@@ -42,6 +42,9 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
         StateFile.read(request.body(), request.optional("revision"), maxStateBytes);
     record Changed(boolean done, int changed, List<StateChanges.Change> changes) {}
     StateChanges changes = send(child, document, dryRun);
+    if (!dryRun) {
+      cluster.recordAction(child, "replace the state");
+    }
     return Response.of(new Changed(!dryRun, changes.total(), changes.first()));
   }
 

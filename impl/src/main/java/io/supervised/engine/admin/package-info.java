@@ -20,8 +20,8 @@
  * <p>To follow a behaviour, read these classes in order:
  *
  * <ul>
- *   <li>Pause of a job: {@code admin.JobRoutes}, {@code operator.JobOperations}, {@code registrar.JobPauseChange},
- *       {@code bean.JobPause}.
+ *   <li>Pause of a job: {@code admin.TimerRoutes}, {@code operator.TimerOperations}, {@code registrar.TimerPauseChange},
+ *       {@code bean.TimerPause}.
  *   <li>Backup (docs/internals/design/storage.md#backups): {@code backup.ClusterBackup}, {@code backup.ClusterCut},
  *       {@code operator.WriteRecorder}, {@code backup.ChildExporter}, {@code backup.RestoreRun},
  *       {@code backup.ClusterPause}, {@code hosting.RestorePause}, {@code registrar.SegmentRestore}.

@@ -1,8 +1,8 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.bean.CronMethod;
-import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimerPause;
 import io.supervised.engine.child.state.StateWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param arguments reads its start arguments; may throw {@link io.supervised.SerializationException}
  * @param stopTimeout how long it may take to stop
  * @param state reads and writes its replicated state
- * @param ticks reads the current ticks of its entry: the time up to which those of each {@link CronMethod} are over, and each {@link JobPause}
+ * @param ticks reads the current ticks of its entry: the time up to which those of each {@link CronMethod} are over, and each {@link TimerPause}
  * @param existsByState whether it is an entity that exists only once a {@code @Creates} method or a unit of work has written its state
  * @param usedUntil a time after which earlier activations have not been used, in epoch milliseconds; {@link Long#MAX_VALUE} if none is known
  * @param replacedAt when it has replaced an earlier child of its name, in epoch milliseconds; negative unless recent

@@ -3,7 +3,7 @@ package io.supervised.engine.node;
 import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.timer.ScheduledJobs;
+import io.supervised.engine.child.timer.DeclaredTimers;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
 import io.supervised.engine.node.event.SupervisorEvent.ChildStopped;
@@ -48,7 +48,7 @@ record ChildReporter(
   @Override
   public void started(LiveChild child) {
     opening.startFinished(child);
-    ScheduledJobs.logPauses(child.plan());
+    DeclaredTimers.logPauses(child.plan());
     segments.get().table().on(child.plan().segment(), segment -> {
       segment.started(child.plan().name(), child.token());
       if (child.plan().usedUntil() == EntityFacts.EXPIRED) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The requests that a node executes for the admin endpoint or the problem list of any node. They are sent as calls under the name of a
- * registrar. Signatures and records are wire format. Methods that return a stage never block.
+ * registrar. Signatures and records are wire format, which is why they call a timer a job. Methods that return a stage never block.
  *
  * <p>An empty result for a child means that nothing was done because the child is starting, stopping or moving; the sender tries again.
  */
@@ -57,6 +57,15 @@ public interface NodeOperator {
    */
   CompletionStage<Optional<String>> followRestore();
 
+  /**
+   * Adds an operator's action to the events of this node.
+   *
+   * @param id the same on all nodes
+   * @param via the node that has taken the request
+   * @param child empty unless it concerns one
+   */
+  boolean recordAction(UUID id, String via, String child, String action);
+
   NodeFacts facts();
 
   NodeActivity activity();
@@ -66,16 +75,16 @@ public interface NodeOperator {
 
   Optional<List<CallSample>> history();
 
-  /** The scheduled jobs of up to {@code limit} children of this node, first those with a failure, then those with a pause. */
+  /** The timers of up to {@code limit} children of this node, first those with a failure, then those with a pause. */
   List<JobStatus> jobs(String namePart, int limit);
 
-  /** The scheduled jobs of one child; none unless this node holds it. */
+  /** The timers of one child; none unless this node holds it. */
   List<JobStatus> jobsOf(String child);
 
-  /** Runs a job, and returns when it has ended or has run for some seconds. */
+  /** Runs a timer, and returns when it has ended or has run for some seconds. */
   Optional<JobProgress> runJob(int segment, String child, String method);
 
-  /** Pauses or resumes a job, and returns once all members know. */
+  /** Pauses or resumes a timer, and returns once all members know. */
   Optional<JobStatus> setJobPaused(int segment, String child, String method, boolean paused);
 
   Optional<JsonState> readState(int segment, String child);

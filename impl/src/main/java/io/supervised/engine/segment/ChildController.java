@@ -376,14 +376,14 @@ public final class ChildController {
   }
 
   /** Pauses a scheduled method for a user; replies once all members know. */
-  public CompletionStage<Reply> pauseJob(String method, Instant now) {
+  public CompletionStage<Reply> pauseTimer(String method, Instant now) {
     record.pause(method, now);
     decision.updateTicks();
     return replyWhenReplicated(Reply.DONE);
   }
 
   /** Resumes a scheduled method for a user; replies once all members know. */
-  public CompletionStage<Reply> resumeJob(String method, Instant now) {
+  public CompletionStage<Reply> resumeTimer(String method, Instant now) {
     record.resume(method, now);
     decision.updateTicks();
     return replyWhenReplicated(Reply.DONE);

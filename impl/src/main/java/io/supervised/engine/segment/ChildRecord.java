@@ -5,8 +5,8 @@ import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.CronMethod;
-import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimerPause;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.history.EntityFacts;
@@ -143,7 +143,7 @@ final class ChildRecord {
 
   void pause(String method, Instant now) {
     Map<String, Instant> next = new HashMap<>(ticks);
-    next.put(JobPause.tickKey(method), now);
+    next.put(TimerPause.tickKey(method), now);
     ticks = Map.copyOf(next);
   }
 
@@ -155,7 +155,7 @@ final class ChildRecord {
         .filter(cron -> cron.name().equals(method))
         .forEach(cron -> addTick(cron.tickKey(), now));
     Map<String, Instant> next = new HashMap<>(ticks);
-    next.remove(JobPause.tickKey(method));
+    next.remove(TimerPause.tickKey(method));
     ticks = Map.copyOf(next);
   }
 

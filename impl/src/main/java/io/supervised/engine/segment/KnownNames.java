@@ -174,7 +174,7 @@ final class KnownNames {
   /** Adds the children that beans declare, unless their names already have an entry. */
   void addDeclared() {
     declared.forEach((name, child) -> {
-      if (isPerNodeJob(child)) {
+      if (isPerNodeTask(child)) {
         context.node().localGrants().add(grant.token(0));
       }
       if (entry(name) == null) {
@@ -200,11 +200,11 @@ final class KnownNames {
     }
   }
 
-  /** A per-node job runs once for each start of its node, unless a user has terminated it. */
+  /** A per-node task runs once for each start of its node, unless a user has terminated it. */
   private ChildEntry forThisStart(String name, ChildEntry entry) {
     DeclaredChild child = declared.get(name);
     if (child == null
-        || !isPerNodeJob(child)
+        || !isPerNodeTask(child)
         || context.node().localGrants().contains(entry.written().grant())) {
       return entry;
     } else if (entry.desired() instanceof DesiredState.Ended ended
@@ -218,7 +218,7 @@ final class KnownNames {
         : entry;
   }
 
-  private boolean isPerNodeJob(DeclaredChild child) {
+  private boolean isPerNodeTask(DeclaredChild child) {
     return child.spec().restart() != Restart.PERMANENT
         && context.node().bean(child.spec()).filter(SupervisedBean::everyNode).isPresent();
   }

@@ -7,7 +7,10 @@ const storedToken = () => sessionStorage.getItem('token');
 /** Resolves to the body of a successful response. An error has the HTTP status if the node answered. */
 export async function request(path, query = {}, {token = storedToken(), ...init} = {}) {
   const headers = token ? {Authorization: 'Bearer ' + token} : {};
-  const response = await fetch('api/' + path + '?' + new URLSearchParams(query), {...init, headers});
+  const response = await fetch('api/' + path + '?' + new URLSearchParams(query), {...init, headers}).catch(() => {
+    const outcome = init.method ? ' The action may have been carried out: look at the result before you repeat it.' : '';
+    throw new Error('The node does not answer. Check that it runs, or open the page of another node.' + outcome);
+  });
   if (!response.ok) {
     const {error} = await response.json().catch(() => ({}));
     throw Object.assign(new Error(error ?? 'HTTP status ' + response.status), {status: response.status});
@@ -25,11 +28,19 @@ export function askForToken() {
   return new Promise(closed => byId('token').addEventListener('close', closed, {once: true}));
 }
 
+/** A failure stays until it is selected. */
+const NOTICE_MILLIS = 8000;
+let fading;
+
 export function notify(text, tone) {
   const id = byId('child').open ? 'child-notice' : 'notice';
   byId(id).className = 'notice ' + tone;
   note(id, text);
   byId(id).scrollIntoView({block: 'nearest'});
+  clearTimeout(fading);
+  if (id === 'notice' && tone === 'good') {
+    fading = setTimeout(note, NOTICE_MILLIS, id, '');
+  }
 }
 
 /** Runs an action that needs the token, and shows the text that it returns or its error. */
@@ -42,7 +53,12 @@ export async function act(button, action) {
     try {
       notify(await action(), 'good');
     } catch (failed) {
-      notify(failed.message, 'bad');
+      if (failed.status === 403) {
+        sessionStorage.removeItem('token');
+        showTokenStatus();
+        askForToken();
+      }
+      notify(failed.status === 403 ? 'The node no longer accepts the token. Enter the present one, and repeat the action.' : failed.message, 'bad');
     }
     button.disabled = false;
     if (document.activeElement === document.body) { // a disabled button loses the focus, and a refresh may have replaced it

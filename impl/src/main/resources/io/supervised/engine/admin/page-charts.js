@@ -1,4 +1,4 @@
-// Draws the call history as line charts.
+// Draws histories as line charts.
 
 import {byId, clock, duration, figure, make} from './page-view.js';
 
@@ -56,6 +56,11 @@ function chart(series, points, width) {
   ];
 }
 
+export function drawChart(id, series, points) {
+  byId(id).replaceChildren(
+    ...points.length > 1 ? chart(series, points, byId(id).clientWidth) : [make('p', {className: 'note'}, 'Collecting samples…')]);
+}
+
 let shown = [];
 
 export function showHistory(points) {
@@ -63,10 +68,7 @@ export function showHistory(points) {
   if (byId('overview-view').hidden) { // a hidden chart has no width
     return;
   }
-  for (const [id, series] of Object.entries(CHARTS)) {
-    byId(id).replaceChildren(
-      ...points.length > 1 ? chart(series, points, byId(id).clientWidth) : [make('p', {className: 'note'}, 'Collecting samples…')]);
-  }
+  Object.entries(CHARTS).forEach(([id, series]) => drawChart(id, series, points));
 }
 
 addEventListener('resize', () => showHistory(shown));

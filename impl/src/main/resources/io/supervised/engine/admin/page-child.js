@@ -1,7 +1,8 @@
-// The dialog of one child: its facts, state, jobs and history.
+// The dialog of one child: its facts, state, timers and history.
 
 import {act, get, notify, post, request} from './page-api.js';
 import {clearDeliveries, refreshDeliveries} from './page-deliveries.js';
+import {pushLocation} from './page-navigation.js';
 import {badge, byId, capitalize, childStatus, count, duration, figure, fill, link, make, note, time, update} from './page-view.js';
 
 let shown = null;
@@ -25,7 +26,7 @@ export const EVENT_COLUMNS = [
 
 const RESULT_TONES = {succeeded: 'good', failed: 'bad', none: 'soft'};
 
-export const JOB_COLUMNS = [
+export const TIMER_COLUMNS = [
   CHILD_COLUMN,
   ['Method', row => row.method],
   ['Schedule', row => row.schedule],
@@ -35,37 +36,37 @@ export const JOB_COLUMNS = [
   ['', row => [runButton(row), ' ', pauseButton(row)], 'number'],
 ];
 
-/** A job can be both paused and running, because a pause interrupts no run. */
+/** A timer can be both paused and running, because a pause interrupts no run. */
 function nextRun({running, nextRun, pausedSince}) {
   const run = running ? badge('running', 'accent') : time(nextRun);
   return pausedSince ? [run, ' ', badge('paused', 'warn'), ' since ' + time(pausedSince)] : run;
 }
 
 function pauseButton({child, method, pausedSince}) {
-  const job = method + ' of ' + child;
+  const timer = method + ' of ' + child;
   const [label, route, outcome] = pausedSince ? ['Resume', 'resume-job', 'is resumed'] : ['Pause', 'pause-job', 'is paused'];
-  const onclick = ({target}) => confirm(`${label} ${job}?`) && act(target, async () => {
+  const onclick = ({target}) => confirm(`${label} ${timer}?`) && act(target, async () => {
     const {running} = await post('child/' + route, {name: child, method});
-    return `${job} ${outcome}.` + (running ? ' A run is still in progress.' : '');
+    return `${timer} ${outcome}.` + (running ? ' A run is still in progress.' : '');
   });
-  return make('button', {type: 'button', ariaLabel: label + ': ' + job, onclick}, label);
+  return make('button', {type: 'button', ariaLabel: label + ': ' + timer, onclick}, label);
 }
 
 function runButton({child, method, running}) {
-  const job = method + ' of ' + child;
-  const onclick = ({target}) => confirm(`Run ${job} now?`) && act(target, async () => {
+  const timer = method + ' of ' + child;
+  const onclick = ({target}) => confirm(`Run ${timer} now?`) && act(target, async () => {
     const {result, failure} = await post('child/run', {name: child, method});
     if (result === 'failed') {
-      throw new Error(`${job} failed: ${failure}`);
+      throw new Error(`${timer} failed: ${failure}`);
     }
-    return job + (result === 'running' ? ' is still running.' : ' succeeded.');
+    return timer + (result === 'running' ? ' is still running.' : ' succeeded.');
   });
-  return make('button', {type: 'button', className: 'run', ariaLabel: 'Run now: ' + job, disabled: running, onclick}, 'Run now');
+  return make('button', {type: 'button', className: 'run', ariaLabel: 'Run now: ' + timer, disabled: running, onclick}, 'Run now');
 }
 
 function facts(child) {
   return [
-    ['Status', child.state && childStatus(child, runStatus && runStatus === 'STUCK')],
+    ['Status', child.state && (!runStatus || !['ACTIVE', 'PASSIVATED'].includes(child.state)) && childStatus(child, false)], // a run has its own
     ['Bean', child.bean],
     ['Node', child.node ?? child.holder],
     ['Since (UTC)', time(child.since)],
@@ -78,7 +79,10 @@ function facts(child) {
   ].filter(([, value]) => value).flatMap(([label, value]) => [make('dt', {}, label), make('dd', {}, value)]);
 }
 
-const showFacts = () => update(byId('child-facts'), [explained, runStatus], () => facts(explained));
+function showFacts() {
+  update(byId('child-facts'), [explained, runStatus], () => facts(explained));
+  byId('child-actions').querySelector('[data-action=restart]').hidden = Boolean(runStatus) && explained.state !== 'GIVEN_UP';
+}
 
 function actionButton(name, action) {
   const onclick = ({target}) => confirm(`${capitalize(action)} ${name}?`)
@@ -109,6 +113,7 @@ export async function refreshChild() {
     const exists = child.exists && !child.item; // a library serves an item, which is no child
     const withoutChild = columns => columns.filter(column => column !== CHILD_COLUMN);
     byId('child-name').textContent = shown;
+    byId('view-title').textContent = child.item ? 'Job' : 'Progress';
     byId('child-why').textContent = child.item ? '' : (exists ? '' : 'There is no such child. ') + child.why;
     const similar = child.item ? [] : child.didYouMean ?? [];
     update(byId('child-similar'), similar, () => similar.flatMap(name => ['Did you mean ', link(name, () => openChild(name)), '? ']));
@@ -117,7 +122,7 @@ export async function refreshChild() {
     byId('child-scheduled').hidden = !child.jobs.length;
     explained = child.item ? {} : child;
     showFacts();
-    fill('child-jobs', withoutChild(JOB_COLUMNS), child.jobs);
+    fill('child-timers', withoutChild(TIMER_COLUMNS), child.jobs);
     fill('child-events', withoutChild(EVENT_COLUMNS), child.events.reverse(), 'No events since this node joined');
     if (!child.item && !(exists && child.operable)) {
       byId('child-view').hidden = true;
@@ -132,7 +137,13 @@ export async function refreshChild() {
   }
 }
 
-/** Puts the name into the URL, so that the link can be shared. */
+/** Opens the child of that name, or else the only entity or job that has it as its id. */
+export async function findChild(text) {
+  const {didYouMean = []} = await get('child', {name: text}).catch(() => ({})); // the dialog reports the failure
+  await openChild(didYouMean.length === 1 ? didYouMean[0] : text);
+}
+
+/** Puts the name into the URL, so that the link can be shared, and the browser's back button closes the dialog. */
 export async function openChild(name) {
   shown = name;
   runStatus = undefined;
@@ -140,7 +151,12 @@ export async function openChild(name) {
   clearDeliveries();
   byId('child-view').hidden = true;
   note('child-notice', '');
-  history.replaceState(null, '', '#' + encodeURIComponent(name));
+  const fragment = '#' + encodeURIComponent(name);
+  if (location.hash.length > 1) {
+    history.replaceState(null, '', fragment);
+  } else {
+    pushLocation(fragment);
+  }
   await refreshChild().then(() => shown === name && byId('child').showModal(), failed => notify(failed.message, 'bad'));
 }
 
@@ -199,11 +215,18 @@ const DONE = {restart: 'was restarted.', move: 'was moved.', terminate: 'was ter
 byId('child-actions').addEventListener('click', ({target}) => {
   const [name, action] = [shown, target.dataset.action];
   const warning = explained.terminationWarning ? `\n\n${explained.terminationWarning}.` : '';
-  if (action && (action !== 'terminate' || confirm(`Terminate ${name} and delete its state?${warning}`))) {
+  if (action === 'move' && byId('target').value === explained.node) {
+    notify(`Nothing has changed, because ${name} already runs on ${explained.node}.`, 'warn');
+  } else if (action && (action !== 'terminate' || confirm(`Terminate ${name} and delete its state?${warning}`))) {
     const query = action === 'move' ? {name, node: byId('target').value} : {name};
     act(target, () => post('child/' + action, query).then(() => name + ' ' + DONE[action]));
   }
 });
+['cancel', 'submit'].forEach(type => byId('child').addEventListener(type, event => {
+  if (byId('state-json').value !== loadedState && !confirm('Discard your changes to the state?')) {
+    event.preventDefault();
+  }
+}));
 byId('child').addEventListener('close', () => {
   if (!document.activeElement.closest('main, header')) { // a refresh has replaced the link that opened the dialog
     [...document.querySelectorAll('main button.name')]
@@ -211,5 +234,7 @@ byId('child').addEventListener('close', () => {
   }
   shown = null;
   showState('');
-  history.replaceState(null, '', '#');
+  if (location.hash.length > 1) {
+    history.replaceState({spent: true}, '', '#');
+  }
 });

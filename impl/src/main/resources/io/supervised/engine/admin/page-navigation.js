@@ -6,6 +6,10 @@ const links = () => [...byId('views').children];
 const viewOf = link => new URLSearchParams(link.search).get('view');
 
 export const parameter = name => new URLSearchParams(location.search).get(name);
+export const parameters = name => new URLSearchParams(location.search).getAll(name);
+
+/** Adds an entry to the browser's history, in the place of one that a closed dialog has left. */
+export const pushLocation = url => history[history.state?.spent ? 'replaceState' : 'pushState'](null, '', url);
 
 /** The overview stands in for a view that this node does not have. */
 export const currentView = () => links().map(viewOf).find(view => view === parameter('view')) ?? 'overview';
@@ -23,7 +27,7 @@ function showView() {
 export function navigate(query) {
   const search = '?' + new URLSearchParams(query);
   if (search !== location.search) {
-    history.pushState(null, '', search);
+    pushLocation(search);
   }
   showView();
 }

@@ -1,8 +1,9 @@
-// The queues with their jobs, and the workflows with their runs. A count costs as much as the backlog, so only the shown kind is read.
+// The queues with their jobs, and the workflows with their runs. A count of runs costs as much as their number, so only the shown kind is read.
 
 import {act, get, post} from './page-api.js';
 import {openChild} from './page-child.js';
-import {currentKind, navigate, offerKinds, parameter} from './page-navigation.js';
+import {currentKind, navigate, offerKinds, parameter, parameters} from './page-navigation.js';
+import {selectQueue} from './page-queue.js';
 import {badge, byId, capitalize, count, fill, keyed, link, make, note, options, time, update, uptime} from './page-view.js';
 
 const PAGE_SIZE = 20;
@@ -33,7 +34,10 @@ function actionButton(action, subject, key, send) {
 function listLink(text, kind, name, status, key) {
   return keyed(key, link(text, () => {
     navigate({view: kind, name, status});
-    byId('work-status').focus();
+    byId('work-status').focus({preventScroll: true});
+    if (matchMedia('(max-width: 40rem)').matches) { // the groups fill such a screen
+      byId('work-listing').scrollIntoView();
+    }
   }));
 }
 
@@ -52,7 +56,7 @@ function groupColumns(kind, rows) {
     [actionButton(action, name, `action ${at} ${name}`, () => post(pathOf(kind, name, action))), ' ']);
   return [
     [terms.group, row => listLink(row.name, kind, row.name, terms.usualStatus ?? statuses[0], 'name ' + row.name), 'long'],
-    hasStates && ['State', row => badge(row.state, STATE_TONES[row.state] ?? 'soft')],
+    hasStates && ['State', row => [badge(row.state, STATE_TONES[row.state] ?? 'soft'), ...row.note ? [' ', badge(row.note, 'warn')] : []], 'wrapping'],
     ...statuses.map(status => [capitalize(status), row => countLink(kind, row, status), 'number']),
     hasStates && ['Oldest waiting (UTC)', row => row.oldestWaiting && [time(row.oldestWaiting), make('small', {}, `for ${row.waited}`)]],
     rows.some(row => row.actions.length) && ['', buttons, 'number'],
@@ -107,12 +111,11 @@ function showStatuses() {
   byId('work-status').value = listing.status;
 }
 
-function showPages({cursors}, next) {
-  const turn = (text, to) => link(text, () => {
-    listing = {kind: listing.kind, name: listing.name, status: listing.status, cursors: to};
-    showItems();
-  });
-  update(byId('work-pages'), [cursors, next], () => [
+function showPages({kind, name, status, cause, cursors}, next) {
+  const list = [['view', kind], ['name', name], ['status', status]];
+  const turn = (text, to) => link(text, () => navigate([...list, ...cause ? [['cause', cause]] : [], ...to.map(cursor => ['from', cursor])]));
+  update(byId('work-pages'), [list, cause, cursors, next], () => [
+    cause && link('All causes', () => navigate(list)),
     (cursors.length || next) && `Page ${cursors.length + 1}`,
     cursors.length > 1 && turn('First page', []),
     cursors.length && turn('Previous page', cursors.slice(0, -1)),
@@ -122,18 +125,19 @@ function showPages({cursors}, next) {
 
 export async function showItems() {
   const asked = listing;
-  const {kind, name, status, cursors} = asked;
+  const {kind, name, status, cause, cursors} = asked;
   if (name) {
     const terms = termsOf(kind);
-    const query = {status, limit: PAGE_SIZE, ...cursors.length && {from: cursors.at(-1)}};
+    const query = {status, limit: PAGE_SIZE, ...cause && {cause}, ...cursors.length && {from: cursors.at(-1)}};
     const buttons = ({child, actions}) => actions.flatMap(action =>
       [actionButton(action, child, `${action} ${child}`, () => post('child/act', {name: child, action})), ' ']);
     await read(asked, () => asked === listing, 'work-items', () => get(pathOf(kind, name), query), ({items, next}) => {
       fill('work-items', [
         ['Id', row => keyed(row.child, link(row.id, () => openChild(row.child))), 'long'],
         [terms.time(status) + ' (UTC)', row => time(row.time), 'wrapping'],
+        items.some(row => row.detail) && [status === 'running' ? 'Progress or last failure' : 'Last failure', row => row.detail, 'long detail'],
         ['', buttons, 'number wrapping'],
-      ], items, `No ${cursors.length ? 'further ' : ''}${status} ${terms.items}`);
+      ].filter(Boolean), items, `No ${cursors.length ? 'further ' : ''}${status} ${terms.items}`);
       showPages(asked, next);
     });
   }
@@ -145,16 +149,22 @@ document.addEventListener('navigated', () => {
   const kind = currentKind();
   const name = kind && parameter('name');
   const status = parameter('status') ?? termsOf(kind).usualStatus ?? '';
+  const [cause, cursors] = [parameter('cause'), parameters('from')];
   if (kind !== groups.kind) {
     groups = {kind};
     byId('work-title').replaceChildren(capitalize(kind ?? ''), ' ', make('small', {}, `select a number to list those ${termsOf(kind).items}`));
     clear('work-groups');
     showGroups();
   }
-  if (kind !== listing.kind || name !== listing.name || status !== listing.status) {
-    listing = {kind, name, status, cursors: []};
+  const same = kind === listing.kind && name === listing.name && status === listing.status && cause === listing.cause;
+  if (same && cursors.join() !== listing.cursors.join()) {
+    listing = {kind, name, status, cause, cursors};
+    showItems();
+  } else if (!same) {
+    listing = {kind, name, status, cause, cursors};
+    selectQueue(kind === 'queues' && name || undefined, status, cause);
     byId('work-listing').hidden = !name;
-    byId('work-group').textContent = `${capitalize(termsOf(kind).items)} of ${name}`;
+    byId('work-group').textContent = `${capitalize(termsOf(kind).items)} of ${name}` + (cause ? ' with one cause' : '');
     clear('work-items');
     showStatuses();
     showPages(listing);

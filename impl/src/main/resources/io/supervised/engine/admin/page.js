@@ -2,8 +2,9 @@
 
 import {act, askForToken, get, post} from './page-api.js';
 import {showHistory} from './page-charts.js';
-import {CHILD_COLUMN, EVENT_COLUMNS, JOB_COLUMNS, openChild, refreshChild} from './page-child.js';
-import {currentView, navigate} from './page-navigation.js';
+import {CHILD_COLUMN, EVENT_COLUMNS, TIMER_COLUMNS, findChild, openChild, refreshChild} from './page-child.js';
+import {currentView, navigate, parameter} from './page-navigation.js';
+import {showFailedJobs, showQueue} from './page-queue.js';
 import {
   answering, badge, bar, byId, bytes, childStatus, count, duration, failures, figure, fill, link, listedErrors, make, note, options, stuckRuns,
   time, update, uptime,
@@ -46,13 +47,26 @@ const beanNames = new Set();
 
 function filterLink(text, field, value) {
   return link(text, () => {
-    navigate({view: 'children'});
-    filter.reset();
-    filter.elements[field].value = value;
+    navigate({view: 'children', [field]: value});
     filter.elements[field].focus();
     filter.scrollIntoView();
-    attempt(showChildren);
   });
+}
+
+const filterQuery = () => Object.fromEntries([...new FormData(filter)].filter(([, value]) => value));
+
+/** The URL has the filters of the children, so that it can be shared. */
+function followFilters() {
+  if (currentView() === 'children') {
+    for (const select of filter.elements) {
+      const value = parameter(select.name) ?? '';
+      if (![...select.options].some(option => option.value === value)) {
+        select.append(make('option', {value}, value));
+      }
+      select.value = value;
+    }
+    attempt(showChildren);
+  }
 }
 
 /** Merges problems whose messages differ only in the name or address of the node that reports them. */
@@ -100,12 +114,24 @@ async function showProblems() {
   ], withoutRepeatedErrors(merged(problems)));
 }
 
+let failedJobs = 0;
+let lastStatus = null;
+
+async function countFailedJobs() {
+  failedJobs = await showFailedJobs().catch(() => failedJobs); // the problem list tells why a queue does not answer
+  if (lastStatus && !document.body.classList.contains('stale')) {
+    showHeader(lastStatus);
+  }
+}
+
 function showHeader({cluster, problems: reported, silentNodes, quorum, ready, answeredBy}) {
   const problems = merged(reported);
   const summary = (problems.length || 'No') + (problems.length === 1 ? ' problem' : ' problems');
   const silent = silentNodes.length ? (quorum ? ' No report from' : ' It cannot ask') + ` ${silentNodes.join(', ')}.` : '';
   const detail = ` Node ${answeredBy} has ${quorum ? '' : 'no '}quorum${ready ? '' : ' and is not ready'}.` + silent;
-  update(byId('state'), summary + detail, () => [badge(summary, problems.length ? 'bad' : silentNodes.length ? 'warn' : 'good'), detail]);
+  const failed = failedJobs ? [link(badge(`${count(failedJobs)} failed ${failedJobs === 1 ? 'job' : 'jobs'}`, 'warn'), () => navigate({view: 'queues'}))] : [];
+  const health = problems.length || !failedJobs ? [badge(summary, problems.length ? 'bad' : silentNodes.length ? 'warn' : 'good'), ' '] : [];
+  update(byId('state'), [summary, failedJobs, detail], () => [...health, ...failed, detail]);
   byId('cluster').textContent = cluster;
   document.title = (problems.length ? `(${problems.length}) ` : '') + cluster + ' · Supervised';
 }
@@ -184,6 +210,7 @@ async function showStatus() {
     countsAreWhole = whole;
     attempt(showBeans);
   }
+  lastStatus = status;
   showHeader(status);
   const [processes, top] = await Promise.all([get('nodes'), get('top', {limit: 7})]);
   showTotals(status, top, processes.stores);
@@ -227,11 +254,11 @@ async function showEvents() {
   fill('plan', [CHILD_COLUMN, ['From', row => row.from], ['To', row => row.to], ['Reason', row => row.reason, 'long']], plan.slice(0, 20));
 }
 
-async function showJobs() {
+async function showTimers() {
   const {jobs, more, silentNodes} = await get('jobs');
-  fill('jobs', JOB_COLUMNS, jobs, 'None found. Reminders, including those with a cron expression, are listed with their child.');
-  note('more-jobs', (more ? 'There are more jobs. Open a child to see its own. ' : '')
-    + (silentNodes.length ? `Jobs on ${silentNodes.join(', ')} are missing: ${answering.quorum ? 'no response, or an older version' : 'this node cannot ask without quorum'}.` : ''));
+  fill('timers', TIMER_COLUMNS, jobs, 'None found. Reminders, including those with a cron expression, are listed with their child.');
+  note('more-timers', (more ? 'There are more timers. Open a child to see its own. ' : '')
+    + (silentNodes.length ? `Timers on ${silentNodes.join(', ')} are missing: ${answering.quorum ? 'no response, or an older version' : 'this node cannot ask without quorum'}.` : ''));
 }
 
 async function showCharts() {
@@ -309,7 +336,7 @@ async function listChildren(table, hint, currentQuery) {
 
 async function showChildren() {
   filter.elements.node.disabled = filter.elements.state.value === 'PASSIVATED';
-  await listChildren('children', 'more', () => Object.fromEntries([...new FormData(filter)].filter(([, value]) => value)));
+  await listChildren('children', 'more', filterQuery);
 }
 
 async function showResults() {
@@ -384,7 +411,7 @@ async function poll(show, millis) {
   if (!document.hidden || show === showStatus) {
     await attempt(show);
   }
-  const rest = [showChildren, showResults, showGroups, showItems].includes(show) ? 10 : 2; // these may read all passivated children
+  const rest = [showChildren, showResults, showGroups, showItems, countFailedJobs].includes(show) ? 10 : 2; // these may read all passivated children
   setTimeout(poll, Math.max(millis, rest * (performance.now() - begun)), show, millis);
 }
 
@@ -405,10 +432,12 @@ search.addEventListener('input', () => {
 byId('search').addEventListener('submit', event => {
   event.preventDefault();
   if (search.value) {
-    openChild(search.value);
+    findChild(search.value);
   }
 });
-filter.addEventListener('input', () => attempt(showChildren));
+filter.addEventListener('input', () => navigate({view: 'children', ...filterQuery()}));
+document.addEventListener('navigated', followFilters);
+followFilters();
 byId('entity-type').addEventListener('input', () => attempt(showEntities));
 byId('entity-search').addEventListener('submit', event => {
   event.preventDefault();
@@ -418,13 +447,13 @@ byId('routine').addEventListener('input', () => attempt(showEvents));
 document.addEventListener('navigated', () => attempt(showSettings));
 
 const FAST = [showProblems, showStatus, showEvents, refreshChild];
-const SLOW = [showBeans, showCharts, showJobs, showUnits, showParked, showChildren, showEntityTypes, showResults, showSettings,
-  showKinds, showGroups, showItems];
+const SLOW = [showBeans, showCharts, showTimers, showUnits, showParked, showChildren, showEntityTypes, showResults, showSettings,
+  showKinds, showGroups, showItems, showQueue, countFailedJobs];
 FAST.forEach(show => poll(show, FAST_MILLIS));
 SLOW.forEach(show => poll(show, SLOW_MILLIS));
 ['changed', 'visibilitychange'].forEach(type => document.addEventListener(type, () => document.hidden || [...FAST, ...SLOW].forEach(attempt)));
 
 const followLink = () => attempt(() => location.hash.length > 1 && openChild(decodeURIComponent(location.hash.slice(1))));
-addEventListener('hashchange', followLink);
+addEventListener('popstate', () => location.hash.length > 1 ? followLink() : byId('child').close());
 byId('token').addEventListener('close', () => byId('child').open || followLink()); // the link may have needed the token
 followLink();

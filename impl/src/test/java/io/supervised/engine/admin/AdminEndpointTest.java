@@ -35,6 +35,7 @@ public class AdminEndpointTest {
                   () -> NodeHealth.ABSENT,
                   List.of(),
                   () -> new FormatReport(1, Map.of()),
+                  Optional::empty,
                   Optional::empty),
               child -> false,
               new LibraryRules(List.of()),

@@ -51,7 +51,7 @@ class AdminPageTest {
   }
 
   @Test
-  void an_operator_finds_a_child_repairs_its_state_and_runs_a_job(@TempDir Path profile)
+  void an_operator_finds_a_child_repairs_its_state_and_runs_a_timer(@TempDir Path profile)
       throws IOException {
     assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
     page = new Chromium(profile);
@@ -77,10 +77,13 @@ class AdminPageTest {
     page.click("#state-show");
     exportState();
     replaceState(order);
+    keepEditsAndPlacement();
     page.click("#child form button");
+    shareFilters();
+    renewToken();
     page.show("schedules");
     runFailingJob();
-    pauseAndResumeJob();
+    pauseAndResumeTimer();
     page.show("overview");
     Parcel parcel = ShopCluster.parcel(other, "parcel-1").proxy();
     resolveParkedReminders(parcel);
@@ -229,6 +232,38 @@ class AdminPageTest {
         "[...document.querySelectorAll('.bad')].filter(e => e.checkVisibility()).map(e => e.outerHTML).join()");
   }
 
+  private void keepEditsAndPlacement() {
+    page.type("#state-json", "edited");
+    page.evaluate("window.accepting = confirm; window.confirm = () => false");
+    page.click("#child form button");
+    page.awaitText("#state-json", "edited");
+    page.evaluate("window.confirm = accepting.bind(window)");
+
+    page.evaluate(
+        "document.getElementById('target').value = [...document.querySelectorAll('#child-facts dt')].find(label => label.innerText === 'Node').nextSibling.innerText");
+    page.click("[data-action=move]");
+    page.awaitText("#child-notice", "Nothing has changed");
+    page.awaitText("#child-events", "replace the state");
+  }
+
+  private void shareFilters() {
+    page.evaluate("document.body.replaceChildren(); location = '?view=children&bean=billing'");
+    assertThat(page.awaitText("#children", "billing")).doesNotContain("order");
+    page.evaluate(
+        "(list => (list.value = '', list.dispatchEvent(new Event('input', {bubbles: true}))))(document.querySelector('#filter [name=bean]'))");
+    page.awaitText("#children", "order");
+    assertThat(page.evaluate("location.search")).isEqualTo("?view=children");
+  }
+
+  private void renewToken() {
+    page.show("overview");
+    page.evaluate(
+        "sessionStorage.setItem('token', 'outdated'); document.querySelector('[data-action=resume]').click()");
+    page.awaitText("#notice", "no longer accepts the token");
+    enterToken();
+    page.awaitText("#unlock", "Forget token");
+  }
+
   private void enterToken() {
     page.type("#token input", "wrong");
     page.click("#token .primary");
@@ -321,23 +356,23 @@ class AdminPageTest {
   }
 
   private void runFailingJob() {
-    page.click("#jobs [aria-label='Run now: settle of billing']");
+    page.click("#timers [aria-label='Run now: settle of billing']");
     page.awaitText("#notice.bad", MARKUP);
-    page.awaitText("#jobs", "IllegalStateException: " + MARKUP);
+    page.awaitText("#timers", "IllegalStateException: " + MARKUP);
     page.awaitText("#problems", "scheduled-run-failed", MARKUP);
   }
 
-  private void pauseAndResumeJob() throws IOException {
-    page.click("#jobs [aria-label='Pause: refreshRates of billing']");
+  private void pauseAndResumeTimer() throws IOException {
+    page.click("#timers [aria-label='Pause: refreshRates of billing']");
     page.awaitText("#notice.good", "refreshRates of billing is paused");
-    page.click("#jobs [aria-label='Pause: settle of billing']");
+    page.click("#timers [aria-label='Pause: settle of billing']");
     page.awaitText("#notice.good", "settle of billing is paused");
-    page.awaitText("#jobs [aria-label='Resume: settle of billing']", "Resume");
-    page.awaitText("#jobs", "paused since 2");
-    page.evaluate("document.getElementById('jobs').scrollIntoView({block: 'center'})");
+    page.awaitText("#timers [aria-label='Resume: settle of billing']", "Resume");
+    page.awaitText("#timers", "paused since 2");
+    page.evaluate("document.getElementById('timers').scrollIntoView({block: 'center'})");
     check("paused");
-    page.click("#jobs [aria-label='Resume: settle of billing']");
-    page.awaitText("#jobs [aria-label='Pause: settle of billing']", "Pause");
+    page.click("#timers [aria-label='Resume: settle of billing']");
+    page.awaitText("#timers [aria-label='Pause: settle of billing']", "Pause");
   }
 
   private void check(String screenshot) throws IOException {

@@ -7,6 +7,7 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.FormerNames;
 import io.supervised.IdempotencyKey;
 import io.supervised.Receive;
+import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.call.CallRules;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.CallIdentity;
@@ -135,7 +136,7 @@ class StoredLedgerTest {
   void the_backoff_doubles_up_to_its_limit() {
     assertThat(Stream.iterate(
                 Attempts.startingAt(0, Attempts.Status.NOT_APPLIED),
-                last -> DeliveryRules.DEFAULT.afterFailure(last, "", false, 0))
+                last -> DeliveryRules.DEFAULT.afterFailure(last, "", false, RetryDelays.EXACT, 0))
             .limit(100)
             .map(Attempts::next))
         .startsWith(0L, 1_000L, 2_000L, 4_000L)

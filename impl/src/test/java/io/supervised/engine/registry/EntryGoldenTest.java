@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.base.format.GoldenFile;
-import io.supervised.engine.child.bean.JobPause;
+import io.supervised.engine.child.bean.TimerPause;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.GroupStatus;
@@ -145,7 +145,7 @@ class EntryGoldenTest {
     byte[] stored = hex.parseHex(hex.formatHex(ENTRIES.bytes("declared")).replace(tick, pause));
 
     ChildEntry read = EntryCodec.read("cart", stored).orElseThrow();
-    assertThat(JobPause.since(read.history().ticks(), "tick")).contains(Instant.ofEpochMilli(9));
+    assertThat(TimerPause.since(read.history().ticks(), "tick")).contains(Instant.ofEpochMilli(9));
     assertThat(EntryCodec.of(read)).isEqualTo(stored);
   }
 

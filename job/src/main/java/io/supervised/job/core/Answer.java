@@ -11,6 +11,8 @@ public sealed interface Answer {
     /** The request has created its subject, or could. */
     CREATED,
     EXISTS,
+    /** A job that had not ended has given way to the submitted one. */
+    REPLACED,
     /** The subject does not exist. */
     UNKNOWN,
     FULL,
@@ -26,7 +28,7 @@ public sealed interface Answer {
   /** The batch exists with this size. */
   record OtherSize(int size) implements Answer {}
 
-  /** The node and the fence are those of the running attempt. */
+  /** The node and the fence are those of the running attempt. It is {@code announcing} while its handler has yet to learn of its failure. */
   record JobView(
       Subject job,
       Status status,
@@ -37,7 +39,8 @@ public sealed interface Answer {
       boolean retryable,
       @Nullable String node,
       long fence,
-      @Nullable Value result)
+      @Nullable Value result,
+      boolean announcing)
       implements Answer {}
 
   record BatchView(int size, int succeeded, int failed, int cancelled) implements Answer {
@@ -53,12 +56,35 @@ public sealed interface Answer {
 
   record PageNumber(long page) implements Answer {}
 
+  /** The failure is null if it has succeeded. */
+  record Attempt(
+      long ended,
+      String node,
+      @Nullable String failure,
+      @Nullable String trace) {
+
+    int size() {
+      return 100 + (failure == null ? 0 : failure.length()) + (trace == null ? 0 : trace.length());
+    }
+  }
+
+  /** The oldest comes first. */
+  record Attempts(List<Attempt> attempts) implements Answer {}
+
+  /** The failed jobs with one {@linkplain Failure#cause cause}. The failure and the time are those of the latest. */
+  record Cause(long cause, long jobs, String failure, long time) {}
+
+  /** The limits are those in effect; null while no node takes jobs. */
+  record Details(
+      @Nullable Limits limits, Limits changed, List<Cause> causes, List<Activity.Interval> activity)
+      implements Answer {}
+
   /**
    * What operators see of a queue.
    *
    * @param oldestWaiting since when; 0 if no job waits
    * @param lastGrant 0 if there was none
-   * @param nextStart when the rate allows one
+   * @param nextStart when the rate allows one; {@link Long#MAX_VALUE} while all waiting jobs are behind a scheduled one of their key
    */
   record Condition(
       long time,
@@ -68,7 +94,8 @@ public sealed interface Answer {
       long lastGrant,
       long nextStart,
       int permits,
-      boolean hasTaker)
+      boolean hasTaker,
+      boolean hasChangedLimits)
       implements Answer {
 
     public long count(Status status) {
@@ -84,6 +111,15 @@ public sealed interface Answer {
             + (job.failure() == null ? 0 : job.failure().length())
             + (job.result() == null ? 0 : job.result().bytes().length);
       case JobViews views -> views.jobs().stream().mapToInt(Answer::sizeOf).sum();
+      case Attempts history ->
+        history.attempts().stream().mapToInt(Attempt::size).sum();
+      case Inputs all ->
+        all.inputs().stream().mapToInt(input -> 20 + input.bytes().length).sum();
+      case Details details ->
+        50 * details.activity().size()
+            + details.causes().stream()
+                .mapToInt(cause -> 50 + cause.failure().length())
+                .sum();
       default -> 10;
     };
   }
@@ -94,7 +130,8 @@ public sealed interface Answer {
       case Request.Admit admit -> admit.jobs() > admit.capacity() ? Plain.FULL : Plain.CREATED;
       case Request.ListJobs _, Request.LookFrom _ -> new JobViews(List.of(), "");
       case Request.Sample _ -> new Inputs(List.of());
-      case Request.Survey _ -> new Condition(0, false, Map.of(), 0, 0, 0, 0, false);
+      case Request.Survey _ -> new Condition(0, false, Map.of(), 0, 0, 0, 0, false, false);
+      case Request.Examine _ -> new Details(null, Limits.UNCHANGED, List.of(), List.of());
       default -> Plain.UNKNOWN;
     };
   }

@@ -4,16 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.job.core.Answer.Done;
 import io.supervised.job.core.Answer.Plain;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Carries out the requests that change jobs and batches. */
+/** Carries out the requests that change existing jobs and batches, or the queue as a whole. */
 final class Commands {
-
-  private static final long ID_RETENTION = Duration.ofDays(1).toMillis() * 1_000;
 
   private final QueueState state;
   private final JobTable jobs;
@@ -21,6 +17,7 @@ final class Commands {
   private final Workers workers;
   private final CallbackLists callbacks;
   private final ValuePages pages;
+  private final CommandIds ids;
 
   Commands(
       QueueState state,
@@ -35,135 +32,12 @@ final class Commands {
     this.workers = workers;
     this.callbacks = callbacks;
     this.pages = pages;
-  }
-
-  private boolean hasRoom(int further, int capacity) {
-    long[] counts = state.header.counts;
-    long backlog = counts[Status.SCHEDULED.code]
-        + counts[Status.WAITING.code]
-        + state.header.promised
-        + further;
-    return capacity == Limits.NONE
-        || backlog <= capacity
-        || backlog - workers.running().count() <= capacity;
-  }
-
-  Answer admit(Subject subject, int size, int capacity) {
-    BatchRow batch = subject.isBatch() ? batches.find(subject.id()) : null;
-    if (batch != null && batch.size != BatchRow.UNOPENED) {
-      return batch.size == size ? Plain.EXISTS : new Answer.OtherSize(batch.size);
-    } else if (batch != null && batch.extent > size) {
-      return new Answer.OtherSize(batch.extent);
-    } else if (!subject.isBatch() && jobs.find(subject) != null) {
-      return Plain.EXISTS;
-    }
-    return hasRoom(size, capacity) ? Plain.CREATED : Plain.FULL;
-  }
-
-  Answer open(Request.Open request) {
-    Answer answer = admit(request.subject(), request.size(), request.capacity());
-    if (answer == Plain.CREATED) {
-      batches.open(batches.findOrCreate(request.subject().id()), request.size());
-    }
-    return answer;
-  }
-
-  Answer submit(Request.Submit request) {
-    if (!pages.isUsable(request.value())) {
-      return Plain.STALE_PAGE;
-    }
-    if (request.subject().isInBatch()) {
-      var _ = jobs.findOrWithdraw(request.subject());
-    }
-    JobRow job = jobs.prepare(request.subject());
-    if (job == null) {
-      supply(requireNonNull(jobs.find(request.subject())), request.value(), request.place());
-      return Plain.EXISTS;
-    } else if (!request.subject().isInBatch() && !hasRoom(1, request.capacity())) {
-      return Plain.FULL;
-    }
-    place(job, request.place());
-    jobs.addInput(job, request.value());
-    if (job.start > state.now) {
-      jobs.add(job, Status.SCHEDULED, job.start);
-    } else {
-      jobs.add(job, Status.WAITING, job.number);
-    }
-    return Plain.CREATED;
-  }
-
-  private void place(JobRow job, Request.Place place) {
-    job.priority = place.priority();
-    job.key = place.key();
-    long start = place.start() == 0 ? state.now + place.delay() : place.start();
-    job.start = start > state.now ? start : 0;
-  }
-
-  /** A job that was withdrawn stays cancelled, but can now be retried. */
-  private void supply(JobRow job, Value input, Request.Place place) {
-    if (job.withdrawn) {
-      job.withdrawn = false;
-      place(job, place);
-      jobs.addInput(job, input);
-      jobs.save(job);
-    }
-  }
-
-  Answer adopt(Request.Adopt old) {
-    Value value = old.value();
-    if (!pages.isUsable(value)) {
-      return Plain.STALE_PAGE;
-    }
-    state.header.stamp = Math.max(state.header.stamp, old.fence());
-    JobRow job = jobs.prepare(old.subject());
-    if (job == null) {
-      return Plain.EXISTS;
-    }
-    place(job, old.place());
-    job.idempotencyKey = old.idempotencyKey().isEmpty() ? null : old.idempotencyKey();
-    job.failedAttempts = old.failedAttempts();
-    job.failure = old.failure();
-    if (old.status() == Status.SUCCEEDED) {
-      job.result = value;
-      pages.retain(value);
-    } else if (value == null) {
-      job.withdrawn = true;
-    } else {
-      jobs.addInput(job, value);
-    }
-    jobs.add(job, old.status() == Status.RUNNING ? Status.WAITING : old.status(), old.since());
-    return Plain.CREATED;
-  }
-
-  /** Runs a request unless one with its id has run, because a second cancellation could end a job that was retried meanwhile. */
-  private Answer once(String id, Supplier<Answer> request) {
-    if (state.rows.get(Keys.COMMAND + id) != null) {
-      return Done.ALONE;
-    }
-    Answer answer = request.get();
-    if (answer instanceof Done) {
-      state.rows.insert(Keys.COMMAND + id, Keys.NO_VALUE);
-      state.rows.insert(Keys.of(Keys.COMMAND_TIME, state.now) + id, Keys.NO_VALUE);
-      state.expiresBy(state.now + ID_RETENTION);
-    }
-    return answer;
-  }
-
-  void forgetOldIds() {
-    state.handleDue(
-        Keys.COMMAND_TIME,
-        Keys.endOf(Keys.COMMAND_TIME),
-        key -> Keys.numberAt(key, 1) + ID_RETENTION,
-        row -> {
-          state.rows.delete(row.key());
-          state.rows.delete(Keys.COMMAND + row.key().substring(1 + Keys.DIGITS));
-        },
-        state::expiresBy);
+    this.ids = new CommandIds(state);
   }
 
   Answer perform(Request.Command command) {
     Subject subject = command.subject();
-    return once(
+    return ids.once(
         command.id(),
         () -> subject.isBatch()
             ? cancelBatch(subject)
@@ -171,6 +45,7 @@ final class Commands {
               case CANCEL -> onJob(subject, this::cancel);
               case RETRY -> onJob(subject, this::retry);
               case WITHDRAW -> withdraw(subject);
+              case DELETE -> onJob(subject, this::delete);
             });
   }
 
@@ -196,10 +71,35 @@ final class Commands {
     }
     if (job.isRetryable()) {
       job.failedAttempts = 0;
+      job.failure = null;
       job.losses = 0;
       job.probation = 0;
       job.revived = state.stamp();
       jobs.startAt(job, job.start);
+    }
+    return Done.ALONE;
+  }
+
+  /** The counts of a batch rest on its jobs, so those are deleted only with it. */
+  private Answer delete(JobRow job) {
+    if (job.status.isFinal() && job.batch == 0) {
+      jobs.remove(job);
+    }
+    return Done.ALONE;
+  }
+
+  Answer move(Request.Move move) {
+    return ids.once(move.id(), () -> onJob(move.subject(), job -> move(job, move.start())));
+  }
+
+  /** A job that already waits for room keeps its place, unless it is moved into the future. */
+  private Answer move(JobRow job, long start) {
+    Permit permit = workers.permitOf(job.number);
+    if (!job.status.isFinal()
+        && (permit == null || !permit.counts())
+        && (start > state.now || job.status == Status.SCHEDULED)) {
+      job.start = start > state.now ? start : 0;
+      jobs.startAt(job, start);
     }
     return Done.ALONE;
   }
@@ -244,14 +144,14 @@ final class Commands {
   }
 
   Answer listen(Request.Listen request) {
-    if (!pages.isUsable(request.value()) && state.rows.get(Keys.COMMAND + request.id()) == null) {
-      return Plain.STALE_PAGE;
-    }
-    return once(
-        request.id(),
-        () -> request.subject().isBatch()
-            ? listenToBatch(request)
-            : onJob(request.subject(), job -> listenTo(job, request)));
+    return ids.once(request.id(), () -> {
+      if (!pages.isUsable(request.value())) {
+        return Plain.STALE_PAGE;
+      }
+      return request.subject().isBatch()
+          ? listenToBatch(request)
+          : onJob(request.subject(), job -> listenTo(job, request));
+    });
   }
 
   private Answer listenTo(JobRow job, Request.Listen request) {
@@ -274,6 +174,15 @@ final class Commands {
   Answer pause(boolean paused) {
     state.header.paused = paused;
     return paused ? recalling(workers.permits().stream()) : Done.ALONE;
+  }
+
+  /** The workers give back the jobs that they were granted ahead under the earlier limits. */
+  Answer changeLimits(Request.ChangeLimits request) {
+    return ids.once(request.id(), () -> {
+      state.header.changed = state.header.changed.with(request.change());
+      workers.all().forEach(workers::applyLimits);
+      return recalling(workers.permits().stream());
+    });
   }
 
   Answer inherit(Request.Inherit old) {

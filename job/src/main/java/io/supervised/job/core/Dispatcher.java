@@ -22,6 +22,7 @@ final class Dispatcher {
   private final JobTable jobs;
   private final ValuePages pages;
   private final Selection selection;
+  private final AttemptHistory history;
 
   /** The bytes of the inputs in one reply, which also bounds the rows of its permits. */
   private final int replySize;
@@ -32,6 +33,7 @@ final class Dispatcher {
     this.jobs = jobs;
     this.pages = pages;
     this.selection = new Selection(state, workers, jobs);
+    this.history = new AttemptHistory(state);
     this.replySize = replySize;
   }
 
@@ -39,7 +41,8 @@ final class Dispatcher {
   void follow(Set<String> members) {
     for (Worker worker : List.copyOf(workers.all())) {
       if (!members.contains(worker.node)) {
-        worker.limits = null;
+        worker.declared = null;
+        workers.applyLimits(worker);
         while (!worker.permits.isEmpty() && !state.rows.isFull()) {
           lose(worker.permits.firstEntry().getValue());
         }
@@ -55,28 +58,52 @@ final class Dispatcher {
   /** Of the suspects, only the one on trial is blamed, so a job that kills its nodes fails alone. */
   private void lose(Permit permit) {
     workers.countStart(permit);
-    JobRow job = release(permit);
+    JobRow job = release(permit, permit.begun != 0);
     if (job == null || permit.begun == 0) {
       return;
     }
+    history.add(job, permit.worker.name, Verdicts.vanished(permit.worker.name));
     job.losses += permit.onTrial || !Selection.isSuspect(job) ? 1 : 0;
     job.probation = Math.max(job.probation, Math.max(1, state.now - permit.begun));
     if (job.losses < MAX_LOSSES) {
       jobs.save(job);
     } else {
-      job.failure = Verdicts.keepsLosingNodes(job.losses, permit.worker.name);
+      note(job, Verdicts.keepsLosingNodes(job.losses, permit.worker.name));
+      giveUp(job, permit.worker);
+    }
+  }
+
+  /** A job that has failed for good keeps that failure. */
+  private static void note(JobRow job, Failure failure) {
+    if (job.announcement == 0) {
+      job.note(failure);
+    }
+  }
+
+  /** A job whose handler observes failures first waits for a further permit, in its old place. */
+  private void giveUp(JobRow job, Worker worker) {
+    if (worker.traits.observesFailures() && job.announcement == 0) {
+      job.announcement = 1;
+      job.losses = 0;
+      job.probation = 0;
+      jobs.save(job);
+    } else {
       jobs.end(job, Status.FAILED);
     }
   }
 
-  /** Ends a permit, and returns its job unless the permit was revoked. A job that waits is back in its old place. */
-  private @Nullable JobRow release(Permit permit) {
+  /** Ends a permit, and returns its job if the permit counts. A job that waits is back in its old place. */
+  private @Nullable JobRow release(Permit permit, boolean started) {
     workers.remove(permit);
     JobRow job = jobs.find(permit.job);
+    if (job != null && job.lifetime != 0 && started && permit.counts()) {
+      job.lifetime = 0;
+      jobs.save(job);
+    }
     if (job != null && job.status == Status.WAITING) {
       jobs.enterLane(job);
     }
-    return permit.revoked ? null : job;
+    return permit.counts() ? job : null;
   }
 
   /** A report whose notices are taken, as far as the turn has room. */
@@ -90,10 +117,13 @@ final class Dispatcher {
       return null;
     }
     worker.sequence = report.sequence();
-    worker.limits = report.limits();
+    worker.declared = report.limits();
+    worker.traits = report.traits();
+    workers.applyLimits(worker);
+    state.header.retention = workers.retention();
     for (Permit unheard :
         List.copyOf(worker.permits.tailMap(report.received(), false).values())) {
-      var _ = release(unheard);
+      var _ = release(unheard, false);
     }
     int taken = 0;
     for (; taken < report.notices().size() && !state.rows.isFull(); taken++) {
@@ -118,13 +148,14 @@ final class Dispatcher {
         workers.save(permit);
       }
       case RETURNED -> {
-        var _ = release(permit);
+        var _ = release(permit, false);
       }
       default -> {
-        if (notice.event() != Exchange.Event.POSTPONED) {
+        boolean postponed = notice.event() == Exchange.Event.POSTPONED;
+        if (!postponed) {
           workers.countStart(permit);
         }
-        JobRow job = release(permit);
+        JobRow job = release(permit, !postponed || notice.failure() == null);
         if (job != null && pages.isUsable(notice.result())) {
           judge(job, permit.worker, notice);
         }
@@ -135,11 +166,15 @@ final class Dispatcher {
   private void judge(JobRow job, Worker worker, Notice verdict) {
     job.losses = 0;
     job.probation = 0;
-    job.failure = verdict.failure() == null ? job.failure : verdict.failure();
+    Failure failure = verdict.failure();
+    if (failure != null) {
+      note(job, failure);
+    }
     switch (verdict.event()) {
       case SUCCEEDED -> {
         worker.succeeded();
-        job.node = null;
+        state.activity.ended(state.now, true);
+        job.node = worker.name;
         job.result = verdict.result();
         pages.retain(job.result);
         jobs.removeInput(job);
@@ -147,7 +182,7 @@ final class Dispatcher {
       }
       case RETRIED -> {
         worker.failed(state.now);
-        job.failedAttempts++;
+        countFailure(job, worker, failure);
         job.node = worker.name;
         jobs.startAt(job, state.now + verdict.delay());
       }
@@ -159,10 +194,23 @@ final class Dispatcher {
         if (verdict.event() == Exchange.Event.EXHAUSTED) {
           worker.failed(state.now);
         }
-        job.failedAttempts++;
-        jobs.end(job, Status.FAILED);
+        countFailure(job, worker, failure);
+        giveUp(job, worker);
       }
+      case OBSERVED -> jobs.end(job, Status.FAILED);
       default -> jobs.save(job);
+    }
+  }
+
+  private void countFailure(JobRow job, Worker worker, @Nullable Failure failure) {
+    state.activity.ended(state.now, false);
+    if (job.announcement == 0) {
+      job.failedAttempts++;
+    } else {
+      job.announcement++;
+    }
+    if (failure != null) {
+      history.add(job, worker.name, failure);
     }
   }
 
@@ -181,7 +229,7 @@ final class Dispatcher {
         break;
       }
       grants.add(grant(worker, job));
-      size += 500 + grants.getLast().input().bytes().length;
+      size += (job.announcement == 0 ? 500 : 1_500) + grants.getLast().input().bytes().length;
       more = size > replySize;
     }
     int slots = Math.min(allowed, worker.permits.size());
@@ -204,15 +252,17 @@ final class Dispatcher {
     permit.begun = permit.onTrial ? 0 : permit.fence;
     workers.add(permit);
     state.header.lastGrant = state.now;
+    state.activity.granted(state.now, state.now - job.since);
     return new Grant(
-        job.number,
+        Math.max(Math.max(job.number, job.replaced), job.announcement == 0 ? 0 : job.revived),
         permit.fence,
         job.subject,
         requireNonNull(jobs.inputOf(job)),
         job.idempotencyKey,
-        job.failedAttempts + 1,
+        job.announcement == 0 ? job.failedAttempts + 1 : job.announcement,
         permit.metered != 0,
-        permit.onTrial ? job.probation : 0);
+        permit.onTrial ? job.probation : 0,
+        job.announcement == 0 ? null : String.valueOf(job.failure));
   }
 
   /** Whether a report of this worker would bring it a permit or other news. */

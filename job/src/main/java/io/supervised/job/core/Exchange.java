@@ -28,6 +28,7 @@ public record Exchange(
       long sequence,
 
       @Nullable Limits limits,
+      Traits traits,
       long received,
       int running,
       int ahead,
@@ -42,7 +43,7 @@ public record Exchange(
       long fence,
       Event event,
       @Nullable Value result,
-      @Nullable String failure,
+      @Nullable Failure failure,
       long delay) {
 
     public static Notice of(Reply.Grant grant, Event event) {
@@ -53,7 +54,7 @@ public record Exchange(
     public int weight() {
       return 100
           + (result == null ? 0 : result.bytes().length)
-          + (failure == null ? 0 : failure.length());
+          + (failure == null ? 0 : failure.weight());
     }
   }
 
@@ -67,7 +68,7 @@ public record Exchange(
     RETURNED,
     /** The node has ended the attempt, so the job waits in its old place. */
     STOPPED,
-    /** The node cannot read the input, so the job waits for another release. */
+    /** The handler has postponed the job. With a failure, the node cannot read the input, so the job waits for another release. */
     POSTPONED,
     SUCCEEDED,
     /** It has used up an attempt, and another follows. */
@@ -75,6 +76,8 @@ public record Exchange(
     /** It has used up the last attempt. */
     EXHAUSTED,
     /** It has failed for a reason that lies in the job. */
-    REJECTED
+    REJECTED,
+    /** The handler has learned of the {@linkplain Reply.Grant#failure failure} of the job. */
+    OBSERVED
   }
 }

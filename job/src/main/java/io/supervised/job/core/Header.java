@@ -30,6 +30,12 @@ final class Header {
   /** Jobs of the earlier format that were due from this time on may not be adopted yet. */
   long adoptedUpTo = NEVER;
 
+  /** The limits that operators have set. */
+  Limits changed = Limits.UNCHANGED;
+
+  /** The last that the workers have declared, because the owner's node may lack the handler; 0 without one. */
+  long retention;
+
   /** A new number, which is greater than all before. It is at least the time, so it also increases after a restore. */
   long stamp(long now) {
     stamp = Math.max(stamp + 1, now);
@@ -48,7 +54,8 @@ final class Header {
     for (Status status : Status.ALL) {
       out.number(counts[status.code]).text(expiredUpTo[status.code]);
     }
-    return out.toBytes();
+    changed.writeTo(out);
+    return out.number(retention).toBytes();
   }
 
   static Header decode(byte[] row) {
@@ -66,6 +73,8 @@ final class Header {
       header.counts[status.code] = in.number();
       header.expiredUpTo[status.code] = in.text();
     }
+    header.changed = Limits.read(in);
+    header.retention = in.number();
     return header;
   }
 }

@@ -40,7 +40,7 @@ final class JobRow {
   /** The stamp of its last retry, which an earlier cancellation of its batch must not undo. */
   long revived;
 
-  /** The name of the node of its last failed attempt. */
+  /** The name of the node of its last attempt. */
   @Nullable
   String node;
 
@@ -56,6 +56,29 @@ final class JobRow {
 
   /** The number of its list; 0 if none waits. */
   long callbacks;
+
+  /** The stamp of the submission that has replaced an earlier job of its number; 0 if it is the first. */
+  long replaced;
+
+  /** For how long it may wait for its first start; 0 without a limit, and once it has started. */
+  long lifetime;
+
+  /** Whether it joins the {@linkplain Chains chain} of its key. */
+  boolean chained;
+
+  /** Its place in that chain; 0 while it is in none. */
+  long link;
+
+  /** Whether it is not the first of that chain. */
+  boolean behind;
+
+  /** That of its last failure; 0 without one. */
+  long cause;
+
+  boolean hasHistory;
+
+  /** 0 unless it has failed for good, and its handler has yet to learn that. It then numbers the next such call. */
+  int announcement;
 
   JobRow(long number, Subject subject, long batch) {
     this.number = number;
@@ -83,6 +106,14 @@ final class JobRow {
         .bytes(result == null ? null : result.encode())
         .text(idempotencyKey)
         .number(callbacks)
+        .number(replaced)
+        .number(lifetime)
+        .flag(chained)
+        .number(link)
+        .flag(behind)
+        .number(cause)
+        .flag(hasHistory)
+        .number(announcement)
         .toBytes();
   }
 
@@ -106,7 +137,21 @@ final class JobRow {
     job.result = result == null ? null : Value.decode(result);
     job.idempotencyKey = in.text();
     job.callbacks = in.number();
+    job.replaced = in.number();
+    job.lifetime = in.number();
+    job.chained = in.flag();
+    job.link = in.number();
+    job.behind = in.flag();
+    job.cause = in.number();
+    job.hasHistory = in.flag();
+    job.announcement = in.integer();
     return job;
+  }
+
+  /** The job must not have the status {@code FAILED}, whose index has its cause. */
+  void note(Failure last) {
+    failure = last.text();
+    cause = last.cause();
   }
 
   boolean isRetryable() {

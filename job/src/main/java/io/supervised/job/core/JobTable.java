@@ -4,11 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.job.rows.Rows;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of jobs, and their changes of status. It keeps the indexes, the counts and the batches in step: a job is in its lane
- * exactly while it waits without a permit.
+ * exactly while it waits without a permit, and behind no other job of its chain.
  */
 final class JobTable {
 
@@ -21,6 +22,9 @@ final class JobTable {
   private final Workers workers;
   private final CallbackLists callbacks;
   private final ValuePages pages;
+  private final Chains chains;
+  private final Causes causes;
+  private final AttemptHistory history;
 
   JobTable(
       QueueState state,
@@ -34,6 +38,9 @@ final class JobTable {
     this.workers = workers;
     this.callbacks = callbacks;
     this.pages = pages;
+    this.chains = new Chains(state);
+    this.causes = new Causes(rows);
+    this.history = new AttemptHistory(state);
   }
 
   /** Null if it is removed. */
@@ -125,9 +132,32 @@ final class JobTable {
     index(job, before);
     save(job);
     Permit permit = workers.permitOf(job.number);
-    if (permit != null && !permit.revoked) {
+    if (permit != null && !permit.revoked && status.isFinal()) {
       workers.revoke(permit);
     }
+  }
+
+  /**
+   * Puts a new job in the place of another, whose callbacks it takes over. It has the same number, so it does not start before a
+   * running attempt of the other has ended.
+   *
+   * @param filling gives it its place and input
+   */
+  void replace(JobRow old, Consumer<JobRow> filling) {
+    clear(old);
+    Permit permit = workers.permitOf(old.number);
+    if (permit != null) {
+      permit.superseded = true;
+      workers.save(permit);
+    }
+    JobRow job = new JobRow(old.number, old.subject, old.batch);
+    job.replaced = state.stamp();
+    job.callbacks = old.callbacks;
+    filling.accept(job);
+    job.status = job.start > state.now ? Status.SCHEDULED : Status.WAITING;
+    job.since = job.start > state.now ? job.start : job.replaced;
+    index(job, null);
+    save(job);
   }
 
   /** Lets a job wait at the end of its lane, from a time on. */
@@ -150,6 +180,12 @@ final class JobTable {
     if (job.status == Status.SCHEDULED) {
       state.dueBy(job.since);
     } else if (job.status.isFinal()) {
+      job.announcement = 0;
+      leaveChain(job);
+      if (job.status == Status.FAILED) {
+        job.cause = job.cause == 0 ? Failure.of(String.valueOf(job.failure)).cause() : job.cause;
+        causes.add(job);
+      }
       job.callbacks = callbacks.fire(job.callbacks);
       state.watches.ended(job.subject);
       state.expiresBy(expiryOf(job.status, job.since));
@@ -157,8 +193,11 @@ final class JobTable {
       if (passed != null && key.compareTo(passed) < 0) {
         state.header.expiredUpTo[job.status.code] = key;
       }
-    } else if (workers.permitOf(job.number) == null) {
-      enterLane(job);
+    } else {
+      chains.join(job);
+      if (workers.permitOf(job.number) == null) {
+        enterLane(job);
+      }
     }
     batches.count(job, before);
   }
@@ -168,15 +207,41 @@ final class JobTable {
     state.header.counts[job.status.code]--;
     if (job.status == Status.WAITING && workers.permitOf(job.number) == null) {
       leaveLane(job);
+    } else if (job.status == Status.FAILED) {
+      causes.remove(job);
     }
   }
 
+  private void leaveChain(JobRow job) {
+    long first = chains.leave(job);
+    if (first != 0) {
+      JobRow next = get(first);
+      next.behind = false;
+      save(next);
+      if (next.status == Status.WAITING && workers.permitOf(first) == null) {
+        rows.insert(Keys.inLane(next), Keys.NO_VALUE);
+      }
+    }
+  }
+
+  /** For a job that begins to wait without a permit. */
   void enterLane(JobRow job) {
-    rows.insert(Keys.inLane(job), Keys.NO_VALUE);
+    if (!job.behind) {
+      rows.insert(Keys.inLane(job), Keys.NO_VALUE);
+    }
+    if (job.lifetime != 0) {
+      rows.insert(Keys.ofDeadline(job), Keys.NO_VALUE);
+      state.dueBy(job.since + job.lifetime);
+    }
   }
 
   void leaveLane(JobRow job) {
-    rows.delete(Keys.inLane(job));
+    if (!job.behind) {
+      rows.delete(Keys.inLane(job));
+    }
+    if (job.lifetime != 0) {
+      rows.delete(Keys.ofDeadline(job));
+    }
   }
 
   /** Null if the job has none. */
@@ -202,10 +267,17 @@ final class JobTable {
 
   /** Deletes a job that has ended. */
   void remove(JobRow job) {
-    unindex(job);
-    removeInput(job);
-    pages.release(job.result);
+    clear(job);
     rows.delete(Keys.ofId(job));
     rows.delete(Keys.of(Keys.JOB, job.number));
+  }
+
+  /** Deletes all of a job but its own row and that of its id. */
+  private void clear(JobRow job) {
+    unindex(job);
+    leaveChain(job);
+    removeInput(job);
+    pages.release(job.result);
+    history.remove(job);
   }
 }

@@ -9,6 +9,9 @@ import io.supervised.job.rows.Output;
  */
 final class Keys {
 
+  /** A failed attempt by its job and its stamp. */
+  static final String ATTEMPT = "a";
+
   /** A batch by its id. */
   static final String BATCH = "b";
 
@@ -17,6 +20,12 @@ final class Keys {
 
   /** The id of a command that was carried out. */
   static final String COMMAND = "d";
+
+  /** A job that waits without a permit, by the time at which it expires unless it has started. */
+  static final String DEADLINE = "e";
+
+  /** A failed job by its cause and time. */
+  static final String BY_CAUSE = "f";
 
   /** The page of a value by the time at which it is garbage. */
   static final String GARBAGE = "g";
@@ -47,8 +56,14 @@ final class Keys {
   /** A permit by the number of its job. */
   static final String PERMIT = "p";
 
+  /** An unfinished job by its key and its place in the {@linkplain Chains chain} of that key. */
+  static final String CHAIN = "q";
+
   /** A job by its number. */
   static final String JOB = "r";
+
+  /** The number of failed jobs by their cause. */
+  static final String CAUSE = "u";
 
   /** A job by its status and time. */
   static final String STATUS = "x";
@@ -122,6 +137,22 @@ final class Keys {
 
   static String endOfLane(String place) {
     return endOf(place.substring(0, place.indexOf('/') + 1));
+  }
+
+  static String ofChain(String key) {
+    return CHAIN + key + "/";
+  }
+
+  static String inChain(JobRow job) {
+    return of(ofChain(job.key), job.link, job.number);
+  }
+
+  static String ofDeadline(JobRow job) {
+    return of(DEADLINE, job.since + job.lifetime, job.number);
+  }
+
+  static String ofCause(JobRow job) {
+    return inOrder(of(BY_CAUSE, job.cause), job);
   }
 
   /** Most jobs have waited since their creation, and so need one number. */

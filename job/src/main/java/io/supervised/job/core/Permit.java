@@ -27,12 +27,20 @@ final class Permit {
   /** Whether the job was cancelled. */
   boolean revoked;
 
+  /** Whether the job was replaced. The attempt runs to its end, but its verdict is ignored. */
+  boolean superseded;
+
   Permit(long job, long fence, Worker worker, String key, long batch) {
     this.job = job;
     this.fence = fence;
     this.worker = worker;
     this.key = key;
     this.batch = batch;
+  }
+
+  /** Whether its verdict decides what becomes of its job. */
+  boolean counts() {
+    return !revoked && !superseded;
   }
 
   byte[] encode() {
@@ -45,6 +53,7 @@ final class Permit {
         .flag(onTrial)
         .number(begun ^ fence)
         .flag(revoked)
+        .flag(superseded)
         .toBytes();
   }
 
@@ -61,6 +70,7 @@ final class Permit {
     permit.onTrial = in.flag();
     permit.begun = in.number() ^ permit.fence;
     permit.revoked = in.flag();
+    permit.superseded = in.flag();
     return permit;
   }
 }

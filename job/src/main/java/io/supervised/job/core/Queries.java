@@ -7,15 +7,19 @@ import io.supervised.job.core.Answer.JobViews;
 import io.supervised.job.core.Answer.Plain;
 import io.supervised.job.rows.Rows;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Answers the requests that only ask. */
 final class Queries {
+
+  private static final int MOST_CAUSES = 50;
 
   private final QueueState state;
   private final JobTable jobs;
@@ -61,7 +65,8 @@ final class Queries {
         cancelled || job.isRetryable(),
         running == null ? null : running.worker.name,
         running == null ? 0 : running.fence,
-        withResult ? job.result : null);
+        withResult ? job.result : null,
+        job.announcement > 0);
   }
 
   Answer lookFrom(Subject first) {
@@ -78,9 +83,55 @@ final class Queries {
     return new JobViews(views, "");
   }
 
+  /** A job that has succeeded or was withdrawn has none. */
+  Answer input(Subject subject) {
+    JobRow job = jobs.findOrWithdraw(subject);
+    return job == null
+        ? Plain.UNKNOWN
+        : new Answer.Inputs(Optional.ofNullable(jobs.inputOf(job)).stream().toList());
+  }
+
+  /** Leaves out the oldest if the answer is large. */
+  Answer attempts(Subject subject) {
+    JobRow job = jobs.findOrWithdraw(subject);
+    if (job == null) {
+      return Plain.UNKNOWN;
+    }
+    List<Answer.Attempt> all = new AttemptHistory(state).of(job);
+    while (all.size() > 1 && Answer.sizeOf(new Answer.Attempts(all)) > answerSize) {
+      all.removeFirst();
+    }
+    return new Answer.Attempts(all);
+  }
+
+  Answer details() {
+    Causes causes = new Causes(state.rows);
+    List<Answer.Cause> frequent = new ArrayList<>();
+    for (Causes.Count each : causes.mostFrequent(Math.clamp(answerSize / 2_000, 1, MOST_CAUSES))) {
+      JobRow latest = jobs.get(causes.latestOf(each.cause()));
+      frequent.add(new Answer.Cause(
+          each.cause(), each.jobs(), String.valueOf(latest.failure), latest.since));
+    }
+    Limits lowest = workers
+        .limits()
+        .min(Comparator.comparingDouble(
+            each -> each.starts() == 0 ? Double.MAX_VALUE : (double) each.starts() / each.period()))
+        .map(slowest -> new Limits(
+            workers.lowest(Limits::concurrency),
+            workers.lowest(Limits::perNode),
+            workers.lowest(Limits::perKey),
+            slowest.starts(),
+            slowest.period()))
+        .orElse(null);
+    return new Answer.Details(
+        lowest, state.header.changed, frequent, state.activity.upTo(state.now));
+  }
+
   /** The oldest come first, but of ended jobs the latest. A cursor is the key of the last job, without its prefix. */
   Answer list(Request.ListJobs request) {
-    String all = Keys.ofStatus(request.status());
+    String all = request.cause() == 0
+        ? Keys.ofStatus(request.status())
+        : Keys.of(Keys.BY_CAUSE, request.cause());
     String last = all + request.cursor();
     int limit = request.limit() + 1;
     List<String> keys = switch (request.status()) {
@@ -95,7 +146,10 @@ final class Queries {
       case SCHEDULED -> keysOf(state.rows.ascending(Rows.after(last), Keys.endOf(all), limit));
       case WAITING -> waiting(Rows.after(last), limit);
       case SUCCEEDED, FAILED, CANCELLED ->
-        keysOf(state.rows.descending(all, last.equals(all) ? Keys.endOf(all) : last, limit));
+        keysOf(
+            request.until() == 0
+                ? state.rows.descending(all, last.equals(all) ? Keys.endOf(all) : last, limit)
+                : state.rows.ascending(Rows.after(last), Keys.of(all, request.until() + 1), limit));
     };
     List<JobView> views = new ArrayList<>();
     for (int size = 0;
@@ -140,14 +194,18 @@ final class Queries {
     counts.put(Status.RUNNING, running);
     counts.put(Status.WAITING, waiting);
     List<String> oldest = waiting == 0 ? List.of() : waiting(Keys.ofStatus(Status.WAITING), 1);
+    boolean allBehind = waiting > 0
+        && workers.permits().isEmpty()
+        && state.rows.first(Keys.LANE, Keys.endOf(Keys.LANE)) == null;
     return new Answer.Condition(
         state.now,
         state.header.paused,
         counts,
         oldest.isEmpty() ? 0 : Math.min(state.now, Keys.timeOfStatus(oldest.getFirst())),
         state.header.lastGrant,
-        nextStart,
+        allBehind ? Header.NEVER : nextStart,
         workers.permits().size(),
-        workers.takers().findAny().isPresent());
+        workers.takers().findAny().isPresent(),
+        !state.header.changed.equals(Limits.UNCHANGED));
   }
 }

@@ -21,6 +21,7 @@ public final class QueueMachine {
   private final ValuePages pages;
   private final Workers workers;
   private final Dispatcher dispatcher;
+  private final Submissions submissions;
   private final Commands commands;
   private final Queries queries;
   private final Upkeep upkeep;
@@ -43,6 +44,7 @@ public final class QueueMachine {
     BatchTable batches = new BatchTable(state, callbacks);
     JobTable jobs = new JobTable(state, batches, workers, callbacks, pages);
     this.dispatcher = new Dispatcher(state, workers, jobs, pages, replySize);
+    this.submissions = new Submissions(state, jobs, batches, workers, pages);
     this.commands = new Commands(state, jobs, batches, workers, callbacks, pages);
     this.queries = new Queries(state, jobs, batches, workers, replySize);
     this.upkeep = new Upkeep(state, jobs, batches, commands, callbacks);
@@ -55,6 +57,7 @@ public final class QueueMachine {
     begin(outside);
     Exchange.Report report = members.contains(exchange.node()) ? exchange.report() : null;
     Dispatcher.Taken taken = report == null ? null : dispatcher.take(exchange.node(), report);
+    state.follow(outside);
     List<Answer> answers = new ArrayList<>();
     int size = 0;
     for (Iterator<Request> rest = exchange.requests().iterator();
@@ -76,8 +79,8 @@ public final class QueueMachine {
   }
 
   private void begin(Surroundings outside) {
-    state.now = outside.now();
-    state.retention = outside.retention();
+    state.follow(outside);
+    state.activity.turn(state.now);
     members = outside.members();
     dispatcher.selection().retryAt = Header.NEVER;
   }
@@ -97,18 +100,24 @@ public final class QueueMachine {
 
   private Answer answer(Request request, String node) {
     return switch (request) {
-      case Request.Submit submit -> commands.submit(submit);
-      case Request.Open open -> commands.open(open);
-      case Request.Admit admit -> commands.admit(admit.subject(), admit.jobs(), admit.capacity());
+      case Request.Submit submit -> submissions.submit(submit);
+      case Request.Open open -> submissions.open(open);
+      case Request.Admit admit ->
+        submissions.admit(admit.subject(), admit.jobs(), admit.capacity());
       case Request.Command command -> commands.perform(command);
+      case Request.Move move -> commands.move(move);
+      case Request.ChangeLimits change -> commands.changeLimits(change);
       case Request.Listen listen -> commands.listen(listen);
       case Request.Pause pause -> commands.pause(pause.paused());
       case Request.ReservePage _ -> new Answer.PageNumber(pages.reserve());
-      case Request.Adopt adopt -> commands.adopt(adopt);
+      case Request.Adopt adopt -> submissions.adopt(adopt);
       case Request.Inherit inherit -> commands.inherit(inherit);
       case Request.AdoptedUpTo adopted -> commands.adoptedUpTo(adopted.time());
       case Request.Look look -> queries.look(look, node);
       case Request.LookFrom look -> queries.lookFrom(look.subject());
+      case Request.ReadInput read -> queries.input(read.subject());
+      case Request.ReadAttempts read -> queries.attempts(read.subject());
+      case Request.Examine _ -> queries.details();
       case Request.ListJobs list -> queries.list(list);
       case Request.Sample _ -> queries.sample();
       case Request.Survey _ -> condition();

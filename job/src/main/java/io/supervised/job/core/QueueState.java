@@ -15,6 +15,7 @@ final class QueueState {
   final Rows rows;
   final Header header;
   final Watches watches = new Watches();
+  final Activity activity = new Activity();
 
   /** Those of the present turn. */
   long now;
@@ -31,6 +32,16 @@ final class QueueState {
     this.rows = rows;
     byte[] stored = rows.get(Keys.HEADER);
     this.header = stored == null ? new Header() : Header.decode(stored);
+  }
+
+  /** Begins a turn, or continues it after a worker has declared a retention. */
+  void follow(Surroundings outside) {
+    long before = retention;
+    now = outside.now();
+    retention = header.retention == 0 ? outside.retention() : header.retention;
+    if (retention != before) {
+      dueBy(now);
+    }
   }
 
   long stamp() {

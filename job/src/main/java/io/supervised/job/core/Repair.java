@@ -1,5 +1,7 @@
 package io.supervised.job.core;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.job.rows.KeyRange;
 import io.supervised.job.rows.Rows;
 import java.time.Instant;
@@ -30,6 +32,10 @@ public final class Repair {
   private final Map<Long, BatchRow> batches = new HashMap<>();
 
   private final Set<Long> permitted = new HashSet<>();
+
+  /** The numbers of failed jobs by their causes. */
+  private final Map<Long, Long> causes = new HashMap<>();
+
   private long failed;
 
   private Repair(Rows rows, Predicate<String> doubtful, long now) {
@@ -58,6 +64,17 @@ public final class Repair {
     Stream.of(Keys.ID, Keys.MEMBER).forEach(prefix -> state.forEach(prefix, this::checkId));
     state.forEach(
         Keys.JOB, row -> checkJob(JobRow.decode(Keys.lastNumberIn(row.key()), row.value())));
+    state.forEach(
+        Keys.CHAIN, row -> checkIndex(row.key(), job -> job.link == 0 ? "" : Keys.inChain(job)));
+    state.forEach(Keys.CHAIN, row -> checkLink(requireNonNull(find(Keys.lastNumberIn(row.key())))));
+    state.forEach(
+        Keys.DEADLINE,
+        row -> checkIndex(row.key(), job -> canExpire(job) ? Keys.ofDeadline(job) : ""));
+    state.forEach(
+        Keys.BY_CAUSE, row -> checkIndex(row.key(), job -> hasCause(job) ? Keys.ofCause(job) : ""));
+    state.forEach(Keys.CAUSE, row -> rows.delete(row.key()));
+    causes.forEach(new Causes(rows)::count);
+    state.forEach(Keys.ATTEMPT, this::checkAttempt);
     state.forEach(Keys.STATUS, row -> checkIndex(row.key(), Keys::ofStatus));
     state.forEach(
         Keys.LANE, row -> checkIndex(row.key(), job -> isInLane(job) ? Keys.inLane(job) : ""));
@@ -155,8 +172,40 @@ public final class Repair {
                 && rows.get(Keys.ofStatus(job)) == null));
   }
 
-  private boolean isInLane(JobRow job) {
+  private boolean waitsWithoutPermit(JobRow job) {
     return job.status == Status.WAITING && !permitted.contains(job.number);
+  }
+
+  private boolean isInLane(JobRow job) {
+    return waitsWithoutPermit(job) && !job.behind;
+  }
+
+  private boolean canExpire(JobRow job) {
+    return waitsWithoutPermit(job) && job.lifetime != 0;
+  }
+
+  private static boolean hasCause(JobRow job) {
+    return job.status == Status.FAILED && job.cause != 0;
+  }
+
+  /** The job before it may have failed. */
+  private void checkLink(JobRow job) {
+    if (job.behind == (new Chains(state).firstOf(job.key) == job.number)) {
+      job.behind = !job.behind;
+      rows.put(Keys.of(Keys.JOB, job.number), job.encode());
+      if (isInLane(job)) {
+        rows.put(Keys.inLane(job), Keys.NO_VALUE);
+      } else {
+        rows.delete(Keys.inLane(job));
+      }
+    }
+  }
+
+  private void checkAttempt(Rows.Row row) {
+    JobRow job = find(Keys.numberAt(row.key(), 1));
+    if (job == null || !job.hasHistory) {
+      rows.delete(row.key());
+    }
   }
 
   private void checkJob(JobRow job) {
@@ -175,11 +224,29 @@ public final class Repair {
     if (lost || lacks(Keys.ofStatus(job), job)) {
       rows.put(Keys.ofStatus(job), Keys.NO_VALUE);
     }
-    if (isInLane(job)
-        && (doubtful.test(Keys.of(Keys.PERMIT, job.number)) || lacks(Keys.inLane(job), job))) {
-      rows.put(Keys.inLane(job), Keys.NO_VALUE);
+    if (isInLane(job)) {
+      restore(Keys.inLane(job), job);
+    }
+    if (canExpire(job)) {
+      restore(Keys.ofDeadline(job), job);
+    }
+    if (job.link != 0) {
+      restore(Keys.inChain(job), job);
+    }
+    if (hasCause(job)) {
+      if (lost || lacks(Keys.ofCause(job), job)) {
+        rows.put(Keys.ofCause(job), Keys.NO_VALUE);
+      }
+      causes.merge(job.cause, 1L, Long::sum);
     }
     count(job);
+  }
+
+  /** Adds a row of an index if it may be missing. */
+  private void restore(String key, JobRow job) {
+    if (doubtful.test(Keys.of(Keys.PERMIT, job.number)) || lacks(key, job)) {
+      rows.put(key, Keys.NO_VALUE);
+    }
   }
 
   private void fail(JobRow job, boolean unfinished) {
@@ -187,9 +254,14 @@ public final class Repair {
     if (unfinished) {
       rows.delete(Keys.ofStatus(job));
       rows.delete(Keys.inLane(job));
+      rows.delete(Keys.ofDeadline(job));
+      rows.delete(Keys.inChain(job));
+      job.link = 0;
+      job.behind = false;
+      job.announcement = 0;
       job.status = Status.FAILED;
       job.since = state.now;
-      job.failure = Verdicts.lost();
+      job.note(Verdicts.lost());
       job.callbacks = new CallbackLists(state, new ValuePages(state)).fire(job.callbacks);
       failed++;
     }

@@ -30,10 +30,12 @@ public record Reply(
   /**
    * A permit with all that its attempt needs.
    *
-   * @param job its number, which is the time of its creation
+   * @param job the stamp of its submission; with a failure, that of any later retry
    * @param idempotencyKey null unless the job has one of the earlier format
    * @param announced whether the worker must report when the handler begins
    * @param probation 0, or for how long the job must be the only one on its node that is suspected of killing nodes
+   * @param failure null, or the one for which the job has failed for good. The permit is then for telling the handler so, and the
+   *     attempt counts these calls.
    */
   public record Grant(
       long job,
@@ -43,5 +45,6 @@ public record Reply(
       @Nullable String idempotencyKey,
       int attempt,
       boolean announced,
-      long probation) {}
+      long probation,
+      @Nullable String failure) {}
 }

@@ -9,7 +9,14 @@ public sealed interface Request {
   /** Whether it needs a queue that exists. */
   default boolean createsQueue() {
     return switch (this) {
-      case Submit _, Open _, Pause _, ReservePage _, Adopt _, Inherit _, AdoptedUpTo _ -> true;
+      case Submit _,
+          Open _,
+          Pause _,
+          ChangeLimits _,
+          ReservePage _,
+          Adopt _,
+          Inherit _,
+          AdoptedUpTo _ -> true;
       case Command command -> command.action() == Action.WITHDRAW;
       default -> false;
     };
@@ -18,7 +25,15 @@ public sealed interface Request {
   /** Whether it changes nothing that a caller could notice. */
   default boolean isRead() {
     return switch (this) {
-      case Admit _, Look _, LookFrom _, ListJobs _, Sample _, Survey _ -> true;
+      case Admit _,
+          Look _,
+          LookFrom _,
+          ReadInput _,
+          ReadAttempts _,
+          ListJobs _,
+          Sample _,
+          Survey _,
+          Examine _ -> true;
       default -> false;
     };
   }
@@ -37,7 +52,7 @@ public sealed interface Request {
   /** The same with another form of its value. */
   default Request with(Value stored) {
     return switch (this) {
-      case Submit old -> new Submit(old.subject, stored, old.place, old.capacity);
+      case Submit old -> new Submit(old.subject, stored, old.place, old.capacity, old.terms);
       case Listen old -> new Listen(old.subject, old.digest, stored, old.id);
       case Adopt old ->
         new Adopt(
@@ -71,8 +86,32 @@ public sealed interface Request {
     static final int PRIORITIES = 4;
   }
 
-  /** Creates a job unless it exists. The capacity does not apply to the job of a batch. */
-  record Submit(Subject subject, Value value, Place place, int capacity) implements ForSubject {}
+  /** What a submission does if its job exists. The names are stored. */
+  enum Existing {
+    KEEP,
+    REUSE_ENDED,
+    REPLACE
+  }
+
+  /**
+   * The further options of a submission.
+   *
+   * @param lifetime for which the job may wait for its first start; 0 without a limit
+   * @param chained whether it keeps its place among the jobs of its key until it ends
+   * @param id that of a {@link Command}, with which a repetition gets the first answer; empty only if it keeps an existing job
+   */
+  record Terms(Existing existing, long lifetime, boolean chained, String id) {
+    public static final Terms PLAIN = new Terms(Existing.KEEP, 0, false, "");
+  }
+
+  /** Creates a job. The capacity does not apply to the job of a batch, which is never replaced. */
+  record Submit(Subject subject, Value value, Place place, int capacity, Terms terms)
+      implements ForSubject {
+
+    public Submit(Subject subject, Value value, Place place, int capacity) {
+      this(subject, value, place, capacity, Terms.PLAIN);
+    }
+  }
 
   /** Creates a batch unless it exists. Its jobs count towards the capacity from then on. */
   record Open(Subject subject, int size, int capacity) implements ForSubject {}
@@ -84,11 +123,16 @@ public sealed interface Request {
     CANCEL,
     RETRY,
     /** Cancels a job, even before its submission. */
-    WITHDRAW
+    WITHDRAW,
+    /** Removes a job that has ended. */
+    DELETE
   }
 
   /** The queue remembers the id for a day. */
   record Command(Subject subject, Action action, String id) implements ForSubject {}
+
+  /** Gives a job that has no attempt another start. The id is that of a {@link Command}. */
+  record Move(Subject subject, long start, String id) implements ForSubject {}
 
   /** Registers a callback, unless one with that digest waits. The id is that of a {@link Command}. */
   record Listen(Subject subject, String digest, Value value, String id) implements ForSubject {}
@@ -99,15 +143,41 @@ public sealed interface Request {
   /** Looks at the jobs of a batch from an index on, until one is missing or the answer is large. */
   record LookFrom(Subject subject) implements ForSubject {}
 
-  /** The cursor is empty for the first page. */
-  record ListJobs(Status status, String cursor, int limit) implements Request {}
+  record ReadInput(Subject subject) implements ForSubject {}
+
+  record ReadAttempts(Subject subject) implements ForSubject {}
+
+  /**
+   * Lists jobs.
+   *
+   * @param cursor empty for the first page
+   * @param cause 0, or that of the failed jobs to list
+   * @param until 0 to list ended jobs from the latest. Otherwise it lists from the oldest those that had ended by this time.
+   */
+  record ListJobs(Status status, String cursor, int limit, long cause, long until)
+      implements Request {
+
+    public ListJobs(Status status, String cursor, int limit) {
+      this(status, cursor, limit, 0, 0);
+    }
+
+    public ListJobs from(String other) {
+      return new ListJobs(status, other, limit, cause, until);
+    }
+  }
 
   /** Asks for the inputs of a few jobs that have not ended. */
   record Sample() implements Request {}
 
   record Survey() implements Request {}
 
+  /** Asks for the {@link Answer.Details}. */
+  record Examine() implements Request {}
+
   record Pause(boolean paused) implements Request {}
+
+  /** Adds to the changes of operators. The id is that of a {@link Command}. */
+  record ChangeLimits(Limits change, String id) implements Request {}
 
   /** Asks for the number of a page for a large value. It becomes garbage unless a request names it within half an hour. */
   record ReservePage() implements Request {}

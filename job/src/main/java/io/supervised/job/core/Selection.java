@@ -151,8 +151,11 @@ final class Selection {
 
     /** Only where one job runs at a time does the order of a lane show, and then no job may pass another. */
     private Choice choose(JobRow job) {
-      boolean ordered = serial || (perKey == 1 && !job.key.equals(Request.Place.NO_KEY));
+      boolean ordered =
+          serial || job.chained || (perKey == 1 && !job.key.equals(Request.Place.NO_KEY));
       if (BatchSweep.cancels(state, job)
+          || (job.lifetime != 0 && job.since + job.lifetime <= state.now)
+          || (job.chained && workers.permitsFor(job.key) > 0)
           || (ordered && job.since >= Math.min(state.overdueFrom, state.header.adoptedUpTo))) {
         return Choice.SKIP_LANE;
       } else if (isSuspect(job) ? mayTry() : !avoids(job)) {

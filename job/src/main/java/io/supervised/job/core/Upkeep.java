@@ -6,7 +6,7 @@ import io.supervised.job.rows.Rows;
 import java.util.Iterator;
 import java.util.List;
 
-/** Does what time makes due, a slice in each turn: starts of scheduled jobs, sweeps of batches, callbacks and expiry. */
+/** Does what time makes due, a slice in each turn: starts and deadlines of jobs, sweeps of batches, callbacks and expiry. */
 record Upkeep(
     QueueState state,
     JobTable jobs,
@@ -18,11 +18,12 @@ record Upkeep(
     if (state.due <= state.now) {
       state.due = Header.NEVER;
       releaseScheduledJobs();
+      cancelLateJobs();
       continueSweeps();
       callbacks.send(outside::send);
       batches.expireDue();
       Status.FINAL.forEach(this::expire);
-      commands.forgetOldIds();
+      new CommandIds(state).forgetOld();
     }
   }
 
@@ -42,6 +43,19 @@ record Upkeep(
           state.overdueFrom = time <= state.now ? time + 1 : Header.NEVER;
           state.dueBy(time);
         });
+  }
+
+  private void cancelLateJobs() {
+    state.handleDue(
+        Keys.DEADLINE,
+        Keys.endOf(Keys.DEADLINE),
+        key -> Keys.numberAt(key, 1),
+        row -> {
+          JobRow job = jobs.get(Keys.lastNumberIn(row.key()));
+          job.note(Verdicts.late(job.lifetime));
+          jobs.end(job, Status.CANCELLED);
+        },
+        state::dueBy);
   }
 
   private void continueSweeps() {

@@ -26,7 +26,9 @@ final class Worker {
 
   /** Null if it takes no jobs. */
   @Nullable
-  Limits limits;
+  Limits declared;
+
+  Traits traits = Traits.NONE;
 
   /** How many attempts it may be running. Its further permits are for the jobs that follow those. */
   int slots;
@@ -35,6 +37,10 @@ final class Worker {
   final NavigableMap<Long, Permit> permits = new TreeMap<>();
 
   // The following fields are not stored.
+
+  /** The declared ones with the changes of operators. */
+  @Nullable
+  Limits limits;
 
   /** Whether it may not know of this machine, or that a permit is revoked. */
   boolean uninformed = true;
@@ -50,7 +56,7 @@ final class Worker {
 
   /** The permits that it has begun, as far as the queue can tell. */
   Stream<Permit> running() {
-    return permits.values().stream().limit(slots).filter(permit -> !permit.revoked);
+    return permits.values().stream().limit(slots).filter(Permit::counts);
   }
 
   void succeeded() {
@@ -76,12 +82,10 @@ final class Worker {
     Fields.Writer out =
         new Fields.Writer().number(number).text(name).number(sequence).number(slots);
 
-    Limits taken = requireNonNullElse(limits, new Limits(0, 0, 0, 0, 0));
-    return out.number(taken.concurrency())
-        .number(taken.perNode())
-        .number(taken.perKey())
-        .number(taken.starts())
-        .number(taken.period())
+    requireNonNullElse(declared, Limits.UNCHANGED).writeTo(out);
+    return out.flag(traits.perNodeImplied())
+        .flag(traits.observesFailures())
+        .number(traits.retention())
         .toBytes();
   }
 
@@ -91,8 +95,9 @@ final class Worker {
     worker.sequence = in.number();
 
     worker.slots = in.integer();
-    Limits taken = new Limits(in.integer(), in.integer(), in.integer(), in.integer(), in.number());
-    worker.limits = taken.perNode() == 0 ? null : taken;
+    Limits taken = Limits.read(in);
+    worker.declared = taken.perNode() == 0 ? null : taken;
+    worker.traits = new Traits(in.flag(), in.flag(), in.number());
     return worker;
   }
 }

@@ -26,6 +26,7 @@ final class Workers {
       Worker worker = Worker.decode(row.key().substring(1), row.value());
       byNode.put(worker.node, worker);
       byNumber.put(worker.number, worker);
+      applyLimits(worker);
     });
     state.forEach(
         Keys.PERMIT,
@@ -61,6 +62,18 @@ final class Workers {
       state.rows.insert(Keys.WORKER + node, worker.encode());
     }
     return worker;
+  }
+
+  /** To be called when its declared limits or the changes of operators have changed. */
+  void applyLimits(Worker worker) {
+    worker.limits = worker.declared == null
+        ? null
+        : worker.declared.inEffect(state.header.changed, worker.traits.perNodeImplied());
+  }
+
+  /** While two releases run, the longer one holds. 0 if no worker declares one. */
+  long retention() {
+    return all().stream().mapToLong(worker -> worker.traits.retention()).max().orElse(0);
   }
 
   void save(Worker worker) {

@@ -99,4 +99,9 @@ public final class OwnerMessages {
             + "' waits, and is tried each second. Resolve the parked messages of that child, or deploy a release that can read the callback",
         cause);
   }
+
+  static String notTerminated(String name) {
+    return "SUPV08999: '" + name
+        + "' stores the jobs of a queue, so nothing was terminated. Remove jobs with 'cancel-jobs' and 'delete-jobs'";
+  }
 }

@@ -92,10 +92,14 @@ public final class QueueLink {
     return answer;
   }
 
-  synchronized List<PendingRequest> enqueue(List<Request> further) {
+  public synchronized void checkOpen() {
     if (closed) {
       throw OwnerMessages.stopped(queue);
     }
+  }
+
+  synchronized List<PendingRequest> enqueue(List<Request> further) {
+    checkOpen();
     List<PendingRequest> added = further.stream().map(PendingRequest::new).toList();
     requests.addAll(added);
     return added;

@@ -4,8 +4,8 @@ import io.supervised.spi.OperatorRules;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Keeps operators from editing the entities in which a queue stores its jobs. */
-final class StorageRules implements OperatorRules {
+/** Keeps operators from editing and terminating the entities in which a queue stores its jobs. */
+public final class StorageRules implements OperatorRules {
 
   @Override
   public boolean needs(String messageType) {
@@ -20,6 +20,16 @@ final class StorageRules implements OperatorRules {
   @Override
   public Optional<String> editRefusal(String child, String path, BooleanSupplier stuck) {
     return Optional.of(OwnerMessages.notEditable(child));
+  }
+
+  @Override
+  public boolean isInternal() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> terminationRefusal(String name) {
+    return Optional.of(OwnerMessages.notTerminated(name));
   }
 
   @Override

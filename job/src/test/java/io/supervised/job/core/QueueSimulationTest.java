@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.testing.SimulationSize;
 import io.supervised.job.core.Exchange.Event;
 import io.supervised.job.core.Reply.Grant;
+import io.supervised.job.core.Request.Existing;
 import io.supervised.job.rows.Rows;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,6 +35,8 @@ class QueueSimulationTest {
   private static final class Run {
     final Random random;
     final Limits limits;
+    final Traits traits;
+    final boolean keepOrder;
     final int capacity;
     final SimulatedQueue queue;
     final QueueModel model;
@@ -57,8 +60,10 @@ class QueueSimulationTest {
           metered ? 5 : 0,
           metered ? SECOND : 0);
       capacity = anyOf(60, Limits.NONE);
+      traits = new Traits(false, random.nextBoolean(), 0);
+      keepOrder = random.nextInt(3) == 0;
       queue = new SimulatedQueue(random);
-      model = new QueueModel(limits);
+      model = new QueueModel(limits, traits);
       IntStream.range(0, 3).forEach(_ -> join());
     }
 
@@ -68,6 +73,7 @@ class QueueSimulationTest {
 
     void join() {
       nodes.add(new SimulatedNode("node" + numbers++, limits));
+      nodes.getLast().traits = traits;
       queue.members.add(nodes.getLast().id);
     }
 
@@ -114,7 +120,7 @@ class QueueSimulationTest {
           ? new Subject(batch.id(), random.nextInt(BATCH_SIZE))
           : Subject.job("job" + random.nextInt(400));
       String id = "request" + numbers++;
-      int kind = random.nextInt(100);
+      int kind = random.nextInt(130);
       if (kind < 2) {
         node.requests.add(new Request.Open(batch, BATCH_SIZE, capacity));
       } else if (kind < 5 && model.batches.containsKey(batch.id())) {
@@ -132,6 +138,19 @@ class QueueSimulationTest {
         node.requests.add(new Request.Listen(job, id, text(id), id));
       } else if (kind < 55) {
         node.requests.add(new Request.Look(kind < 43 ? batch : job, false));
+      } else if (kind < 60) {
+        node.requests.add(new Request.Move(job, queue.now + anyOf(-1, 2) * SECOND, id));
+      } else if (kind < 65) {
+        node.requests.add(new Request.Command(job, Request.Action.DELETE, id));
+      } else if (kind < 66) {
+        node.requests.add(new Request.ChangeLimits(
+            new Limits(anyOf(0, 1, Limits.DECLARED), anyOf(0, 1, Limits.DECLARED), 0, 0, 0), id));
+      } else if (kind < 90) {
+        node.requests.add(submission(
+            Subject.job("job" + random.nextInt(20)),
+            anyPlace(),
+            List.of(Existing.values()).get(random.nextInt(3)),
+            id));
       } else {
         node.requests.add(submission(job, anyPlace()));
       }
@@ -146,7 +165,18 @@ class QueueSimulationTest {
     }
 
     Request submission(Subject job, Request.Place place) {
-      return new Request.Submit(job, text(job.label()), place, capacity);
+      return submission(job, place, Existing.KEEP, "");
+    }
+
+    Request submission(Subject job, Request.Place place, Existing existing, String id) {
+      boolean chained = keepOrder && !place.key().equals(Request.Place.NO_KEY);
+      long lifetime = job.isInBatch() ? 0 : anyOf(0, 0, 0, 2) * SECOND;
+      return new Request.Submit(
+          job,
+          text(job.label() + id),
+          place,
+          capacity,
+          new Request.Terms(existing, lifetime, chained, id));
     }
 
     void exchange(SimulatedNode node, int fault) {
@@ -176,6 +206,15 @@ class QueueSimulationTest {
     }
 
     void afterTurn() {
+      model.jobs.forEach((subject, job) -> {
+        if (job.terms.lifetime() > 0 && !job.status.isFinal()) {
+          long number = Keys.decode(requireNonNull(queue.rows.get(Keys.ofId(subject, 0))));
+          byte[] row = requireNonNull(queue.rows.get(Keys.of(Keys.JOB, number)));
+          if (JobRow.decode(number, row).status == Status.CANCELLED) {
+            model.expired(job, queue.now);
+          }
+        }
+      });
       Set<String> woken = queue.machine.nodesToWake(Set.of());
       nodes.forEach(node -> node.due |= woken.contains(node.id));
       alarm = queue.machine.nextTick();
@@ -184,7 +223,7 @@ class QueueSimulationTest {
     void end(SimulatedNode node, Grant grant) {
       int outcome = random.nextInt(20);
       Event event = outcome < 14
-          ? Event.SUCCEEDED
+          ? grant.failure() == null ? Event.SUCCEEDED : Event.OBSERVED
           : List.of(
                   Event.RETRIED,
                   Event.RETRIED,
@@ -201,7 +240,7 @@ class QueueSimulationTest {
       List<Grant> running =
           nodes.stream().flatMap(node -> node.running.stream()).toList();
       assertThat(running)
-          .map(Grant::job)
+          .map(each -> model.permitted.get(each.fence()))
           .doesNotHaveDuplicates()
           .hasSizeLessThanOrEqualTo(limits.concurrency());
       assertThat(nodes).allMatch(node -> node.running.size() <= limits.perNode());
@@ -220,7 +259,7 @@ class QueueSimulationTest {
     }
 
     String keyOf(Grant grant) {
-      return requireNonNull(model.jobs.get(grant.subject())).place.key();
+      return requireNonNull(model.keys.get(grant.fence()));
     }
 
     /** Submits what is missing, and lets all jobs end. */
@@ -257,17 +296,23 @@ class QueueSimulationTest {
         assertThat(condition.count(status))
             .as("%s", status)
             .isEqualTo(model.count(status::equals))
-            .isEqualTo(listed(status));
+            .isEqualTo(listed(status, 0));
       }
+      List<Answer.Cause> causes = ((Answer.Details) queue.ask(new Request.Examine())).causes();
+      causes.forEach(
+          each -> assertThat(listed(Status.FAILED, each.cause())).isEqualTo(each.jobs()));
+      assertThat(new Causes(queue.rows)
+              .mostFrequent(10).stream().mapToLong(Causes.Count::jobs).sum())
+          .isEqualTo(condition.count(Status.FAILED));
       assertThat(queue.sent).containsExactlyInAnyOrderElementsOf(model.fired);
     }
 
-    long listed(Status status) {
+    long listed(Status status, long cause) {
       Set<Subject> all = new HashSet<>();
       String cursor = "";
       do {
-        Answer.JobViews page =
-            (Answer.JobViews) queue.ask(new Request.ListJobs(status, cursor, 17));
+        Answer.JobViews page = (Answer.JobViews) queue.ask(
+            new Request.ListJobs(status, cursor, 17, cause, cause % 3 == 0 ? 0 : queue.now));
         page.jobs().forEach(job -> assertThat(all.add(job.job())).isTrue());
         cursor = page.next();
       } while (!cursor.isEmpty());

@@ -45,7 +45,8 @@ class RepairTest {
             job(index),
             text("input".repeat(9)),
             new Request.Place(0, "key" + index % 5, 0, 0),
-            Limits.NONE));
+            Limits.NONE,
+            new Request.Terms(Request.Existing.KEEP, index % 2 * DAY, index % 5 < 2, "")));
       }
       work(JOBS / 2);
       IntStream.range(0, 20).forEach(_ -> queue.catchUp());
@@ -56,7 +57,9 @@ class RepairTest {
           ran.size() < until && idle < 5;
           idle = node.running.isEmpty() ? idle + 1 : 0) {
         queue.now++;
-        List.copyOf(node.running).forEach(grant -> node.end(grant, Event.SUCCEEDED, 0, _ -> {}));
+        List.copyOf(node.running)
+            .forEach(grant -> node.end(
+                grant, grant.fence() % 7 == 0 ? Event.REJECTED : Event.SUCCEEDED, 0, _ -> {}));
         node.replied(queue.exchange(node.exchange(0)), grant -> ran.add(grant.subject()));
         queue.owner.runAll();
       }

@@ -21,6 +21,8 @@ final class SimulatedNode {
   /** Whether it has news, or has been woken. */
   boolean due = true;
 
+  Traits traits = Traits.NONE;
+
   private final Limits limits;
   private final Deque<Grant> reserve = new ArrayDeque<>();
   private final List<Notice> notices = new ArrayList<>();
@@ -44,7 +46,7 @@ final class SimulatedNode {
         id,
         List.copyOf(requests),
         new Exchange.Report(
-            id, ++sequence, limits, received, running.size(), ahead, List.copyOf(notices)));
+            id, ++sequence, limits, traits, received, running.size(), ahead, List.copyOf(notices)));
   }
 
   void replied(Reply reply, Consumer<Grant> started) {
@@ -60,7 +62,10 @@ final class SimulatedNode {
 
   void end(Grant grant, Event event, long delay, Consumer<Grant> started) {
     running.remove(grant);
-    notices.add(new Notice(grant.fence(), event, null, null, delay));
+    String kind = "kind" + grant.fence() % 3;
+    boolean failed = List.of(Event.RETRIED, Event.EXHAUSTED, Event.REJECTED).contains(event);
+    Failure failure = failed ? Failure.of("attempt " + grant.attempt(), kind, "at " + kind) : null;
+    notices.add(new Notice(grant.fence(), event, null, failure, delay));
     startReserve(started);
   }
 

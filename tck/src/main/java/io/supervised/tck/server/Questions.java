@@ -45,13 +45,22 @@ final class Questions {
     return good(path, answer(request(path).header("traceparent", context)));
   }
 
+  /** Sends JSON, and returns the body of a successful response. */
+  String send(String method, String path, String json) {
+    return good(
+        path,
+        answer(request(path)
+            .header("Content-Type", "application/json")
+            .method(method, HttpRequest.BodyPublishers.ofString(json))));
+  }
+
   /** What a server says of its health, good or bad. */
   String health(String probe) {
     return answer(request("health/" + probe)).body();
   }
 
   private static String good(String path, HttpResponse<String> response) {
-    if (response.statusCode() != 200) {
+    if (response.statusCode() != 200 && response.statusCode() != 204) {
       throw new IllegalStateException(path + ": " + response.statusCode() + " " + response.body());
     }
     return response.body();

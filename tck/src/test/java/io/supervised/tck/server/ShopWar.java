@@ -52,13 +52,31 @@ final class ShopWar {
       ClassFiles.besides(Savings.class).addTo(out, CLASSES, file -> true);
       ClassFiles.besides(Purse.class)
           .addTo(out, CLASSES, file -> file.matches(".*/(Account|Payments|Purse)\\.class"));
-      addLibraries(out);
-      for (String cron :
-          List.of("com.cronutils:cron-utils:9.2.1:jar", "org.slf4j:slf4j-api:2.0.7:jar")) {
-        addLibrary(Maven.artifact(cron), out);
-      }
+      addLibrariesWithCron(out);
     }
     return war;
+  }
+
+  /** The catalog service as its POM packs it, but under the name that the recipes of the servers deploy. */
+  static Path catalogService(Path folder) throws IOException {
+    Path sources = Path.of("../examples/catalog-service/src/main");
+    Path war = folder.resolve("shop.war");
+    try (JarFileWriter out = new JarFileWriter(war)) {
+      ClassFiles.in(compile(sources.resolve("java"), folder.resolve("classes")))
+          .addTo(out, CLASSES, file -> true);
+      addFiles(sources.resolve("resources"), CLASSES, out);
+      addFiles(sources.resolve("webapp"), "", out);
+      addLibrariesWithCron(out);
+    }
+    return war;
+  }
+
+  private static void addLibrariesWithCron(JarFileWriter out) throws IOException {
+    addLibraries(out);
+    for (String cron :
+        List.of("com.cronutils:cron-utils:9.2.1:jar", "org.slf4j:slf4j-api:2.0.7:jar")) {
+      addLibrary(Maven.artifact(cron), out);
+    }
   }
 
   /** An application that names the data source nowhere but in its settings. */

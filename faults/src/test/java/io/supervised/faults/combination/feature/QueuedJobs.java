@@ -12,14 +12,18 @@ import io.supervised.faults.combination.run.Audit;
 import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.faults.combination.run.Timing;
+import io.supervised.job.AttemptRecord;
 import io.supervised.job.Batch;
 import io.supervised.job.BatchProgress;
 import io.supervised.job.Job;
 import io.supervised.job.JobContext;
+import io.supervised.job.JobFailure;
 import io.supervised.job.JobHandler;
+import io.supervised.job.JobInfo;
 import io.supervised.job.JobQueue;
 import io.supervised.job.JobStatus;
 import io.supervised.job.Jobs;
+import io.supervised.job.SubmitOutcome;
 import io.supervised.job.WorkQueue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,12 +34,14 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
  * A job books a transfer in a unit with the job's key, and some attempts fail or postpone it after that. A job is submitted directly, in a unit
- * or, with a database, in a transaction. One whose unit or transaction fails, or that is cancelled before its start, books nothing.
+ * or, with a database, in a transaction. One whose unit or transaction fails, or that is cancelled or replaced before its start, books nothing. One that
+ * fails for good books its transfer when its handler learns of that.
  */
 public final class QueuedJobs implements Feature {
 
@@ -44,6 +50,7 @@ public final class QueuedJobs implements Feature {
   @JobQueue(
       concurrency = 3,
       perKey = 2,
+      retention = "7d",
       maxAttempts = 1_000,
       backoff = "20ms",
       maxBackoff = "500ms")
@@ -60,6 +67,27 @@ public final class QueuedJobs implements Feature {
         job.postpone(Duration.ofMillis(20));
       }
       return job.id();
+    }
+  }
+
+  /** Each job fails, at the end of a postponement or at once. */
+  @JobQueue(keepOrder = true, backoff = "20ms", maxBackoff = "500ms")
+  public static class Refund implements JobHandler<Transfer, String> {
+    @Inject
+    PayoutDesk desk;
+
+    @Override
+    public String run(Transfer transfer, JobContext job) {
+      job.postpone(Duration.ofMillis(20L * ThreadLocalRandom.current().nextInt(2)));
+      throw new JobFailure("the card has expired");
+    }
+
+    @Override
+    public void onFailure(Transfer transfer, String failure, JobContext job) throws IOException {
+      desk.book(job.idempotencyKey(), transfer);
+      if (job.attempt() == 1 && transfer.number() % 3 == 0) {
+        throw new IOException("the confirmation is lost");
+      }
     }
   }
 
@@ -105,21 +133,27 @@ public final class QueuedJobs implements Feature {
     return bank.bean(Jobs.class).of(Payout.class);
   }
 
+  private static WorkQueue<Transfer, String> refunds(Bank bank) {
+    return bank.bean(Jobs.class).of(Refund.class);
+  }
+
   private static Job<String> submit(WorkQueue<Transfer, String> queue, Transfer transfer) {
     return queue.forKey(transfer.payer()).submit(transfer.key(), transfer);
   }
 
   @Override
   public List<Class<?>> beans() {
-    return List.of(Jobs.class, Payout.class, PayoutDesk.class, UnitReceipt.class);
+    return List.of(Jobs.class, Payout.class, Refund.class, PayoutDesk.class, UnitReceipt.class);
   }
 
   @Override
   public void operate(Client client) {
-    switch (client.random().nextInt(7)) {
+    switch (client.random().nextInt(9)) {
       case 0 -> decline(client);
       case 1 -> cancel(client);
       case 2 -> cancelBatch(client);
+      case 3 -> replace(client);
+      case 4 -> refund(client);
       default -> pay(client);
     }
   }
@@ -143,6 +177,42 @@ public final class QueuedJobs implements Feature {
               .toCompletableFuture()
               .get());
       assertThat(result).as("the result of " + client.key()).isEqualTo(client.key());
+    }
+  }
+
+  /** Neither job starts within the test. */
+  private static void replace(Client client) {
+    Transfer draft = client.draft(Transfer.Kind.UNIT);
+    JobInfo moved = client.ask("replaces and moves a job", bank -> {
+      WorkQueue<Transfer, String> later = payouts(bank).after(Duration.ofDays(1));
+      Job<String> job = submit(later, draft);
+      assertThat(later.replacing().expiringAfter(Duration.ofDays(1)).trySubmit(draft.key(), draft))
+          .as("the replacement of " + draft.key())
+          .isEqualTo(SubmitOutcome.REPLACED);
+      job.startAt(Instant.now().plus(Duration.ofDays(4)));
+      return job.info().orElseThrow();
+    });
+    assertThat(moved.since())
+        .as("the start of " + client.key())
+        .isAfter(Instant.now().plus(Duration.ofDays(3)));
+  }
+
+  private static void refund(Client client) {
+    if (client
+        .transfer(Transfer.Kind.UNIT, (bank, transfer) -> submit(refunds(bank), transfer))
+        .isPresent()) {
+      List<AttemptRecord> attempts = client.ask("awaits the failure of its job", bank -> {
+        Job<String> job = refunds(bank).job(client.key());
+        Throwable end = job.result(Duration.ofHours(1))
+            .handle((_, failure) -> failure)
+            .toCompletableFuture()
+            .get();
+        if (!(end.getCause() instanceof JobFailure)) {
+          throw new ExecutionException(end.getCause());
+        }
+        return job.attempts();
+      });
+      assertThat(attempts).as("the attempts of " + client.key()).isNotEmpty();
     }
   }
 
@@ -193,7 +263,11 @@ public final class QueuedJobs implements Feature {
   /** A backup can have a job that was about to be cancelled, which stays scheduled. */
   @Override
   public void awaitRest(Audit audit) {
-    WorkQueue<Transfer, String> queue = payouts(audit.bank());
+    awaitRest(payouts(audit.bank()));
+    awaitRest(refunds(audit.bank()));
+  }
+
+  private static void awaitRest(WorkQueue<Transfer, String> queue) {
     Instant distant = Instant.now().plus(Duration.ofHours(1));
     // The lists are read one after the other, and a failed attempt moves its job back to the first.
     List<JobStatus> course = List.of(JobStatus.SCHEDULED, JobStatus.WAITING, JobStatus.RUNNING);

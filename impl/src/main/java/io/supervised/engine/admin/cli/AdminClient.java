@@ -2,6 +2,7 @@ package io.supervised.engine.admin.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.supervised.engine.admin.http.TextTable;
 import io.supervised.engine.cluster.tls.ServerCertificate;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Map;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -34,12 +36,14 @@ final class AdminClient {
   private final String url;
   private final String token;
   private final String cacert;
+  private final boolean printsJson;
   private boolean json;
   private Duration readTimeout = TIMEOUT;
 
   AdminClient(RootCommand options) {
     this.url = baseUrl(options.url.strip());
     this.token = options.token.replace("\uFEFF", "").strip();
+    this.printsJson = options.json;
     this.json = options.json;
     this.cacert = options.cacert;
     if (token.chars().anyMatch(Character::isISOControl)) {
@@ -105,7 +109,7 @@ final class AdminClient {
 
   /** Streams the response to a GET. A read fails if the node aborts the response. The caller closes the stream. */
   InputStream download(Target target) {
-    return exchange(target, AdminClient::body);
+    return exchange(target, this::body);
   }
 
   /** Streams a POST body of any length, and then the response. The caller closes both streams. */
@@ -181,13 +185,19 @@ final class AdminClient {
     }
   }
 
-  private static InputStream body(HttpURLConnection connection) throws IOException {
+  private InputStream body(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status / 100 == 2) {
       return connection.getInputStream();
     }
     InputStream error = connection.getErrorStream();
     String message = error == null ? "" : text(error).strip();
+    if (json
+        && !printsJson
+        && String.valueOf(connection.getContentType()).startsWith("application/json")) {
+      message =
+          TextTable.of(Map.of("error", new JsonAnswer(message).text("/error"))).strip();
+    }
     throw new CommandFailure(
         ExitCodes.FAILED,
         message.isEmpty() ? "The server answered with HTTP status " + status : message);

@@ -143,7 +143,7 @@ final class BackupCommands {
       }
     }
 
-    /** A scheduled job may run between the start of a new cluster and its restore. */
+    /** A timer may run between the start of a new cluster and its restore. */
     private void refuseIfAwaitingRestore() throws IOException {
       String answer = client().withJson().get(Target.of("api", "backup", "unused"));
       if (!Boolean.parseBoolean(new JsonAnswer(answer).text("/unused"))) {

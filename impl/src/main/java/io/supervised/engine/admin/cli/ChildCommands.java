@@ -75,7 +75,7 @@ final class ChildCommands {
   }
 
   /** The base of the commands that send one request about a scheduled method. */
-  abstract static class JobCommand extends ChildCommand {
+  abstract static class TimerCommand extends ChildCommand {
 
     @Parameters(index = "1", description = "The name of an @Every or @Cron method.")
     String method = "";
@@ -94,16 +94,16 @@ final class ChildCommands {
 
   @Command(
       name = "pause-job",
-      description = "Pause a scheduled job until 'resume-job', on whichever node its child runs.")
-  static final class PauseJob extends JobCommand {}
+      description = "Pause a timer until 'resume-job', on whichever node its child runs.")
+  static final class PauseTimer extends TimerCommand {}
 
   @Command(
       name = "resume-job",
-      description = "Resume a paused job, without the runs that it has missed.")
-  static final class ResumeJob extends JobCommand {}
+      description = "Resume a paused timer, without the runs that it has missed.")
+  static final class ResumeTimer extends TimerCommand {}
 
-  @Command(name = "run", description = "Run a scheduled job now; exit with 1 if it fails.")
-  static final class Run extends JobCommand {
+  @Command(name = "run", description = "Run a timer now; exit with 1 if it fails.")
+  static final class Run extends TimerCommand {
 
     @Override
     public Integer call() {

@@ -80,8 +80,9 @@ final class ClusterReports {
 
   @Command(
       name = "jobs",
-      description = "List scheduled jobs with their last result, and their next run or pause.")
-  static final class Jobs extends RouteReport.Rows {
+      description =
+          "List timers (@Every and @Cron methods) with their last result, and their next run or pause.")
+  static final class Timers extends RouteReport.Rows {
 
     @Option(names = "--name", description = "Only children whose name contains this text.")
     @Nullable

@@ -10,10 +10,15 @@ final class LockCommands {
 
   private LockCommands() {}
 
-  @Command(name = "locks", description = "List held locks with their holders.")
+  @Command(
+      name = "locks",
+      description = "List held locks and permits of semaphores, with their holders.")
   static final class Locks extends ReportCommand {
 
-    @Parameters(index = "0", arity = "0..1", description = "Only the lock of this name.")
+    @Parameters(
+        index = "0",
+        arity = "0..1",
+        description = "Only the lock or semaphore of this name.")
     @Nullable
     String lock;
 

@@ -33,14 +33,15 @@ final class WorkCommands {
       status = usualStatus;
     }
 
+    Target items(String group) {
+      return Target.of("api", "work", spec().name(), group).with("limit", limit).with("from", from);
+    }
+
     @Override
     int report() {
       Target target = name == null
           ? Target.of("api", "work", spec().name())
-          : Target.of("api", "work", spec().name(), name)
-              .with("status", status)
-              .with("limit", limit)
-              .with("from", from);
+          : items(name).with("status", status);
       return print(client().get(target));
     }
   }
@@ -49,6 +50,17 @@ final class WorkCommands {
   static final class Queues extends Listing {
     Queues() {
       super("waiting");
+    }
+
+    @Option(
+        names = "--cause",
+        description = "With --status=failed, only those of a cause from 'queue'.")
+    @Nullable
+    String cause;
+
+    @Override
+    Target items(String group) {
+      return super.items(group).with("cause", cause);
     }
   }
 

@@ -65,7 +65,14 @@ public final class EntityRoutes {
   }
 
   public void addTo(AdminRouteTable routes) {
-    routes.report("/api/entities", request -> Map.of("types", types.keySet()));
+    routes.report(
+        "/api/entities",
+        request -> Map.of(
+            "types",
+            types.keySet().stream()
+                .filter(name -> request.isSet("internal")
+                    || !libraries.isInternal(typeOf(name).type().prefix()))
+                .toList()));
     routes.report("/api/entities/{type}", request -> page(request));
     routes.post("/api/entities/{type}/terminate", this::terminate, "confirm", "from", "limit");
   }
@@ -109,6 +116,7 @@ public final class EntityRoutes {
     if (!request.optional("confirm").equals(Optional.of(name))) {
       throw AdminLog.LOG.notConfirmed(name);
     }
+    libraries.checkTermination(new EntityType(name).prefix());
     BeanChildren children = childrenOf(name, request);
     Optional<String> from = request.optional("from");
     record Report(

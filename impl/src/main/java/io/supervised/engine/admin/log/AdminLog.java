@@ -125,7 +125,7 @@ public interface AdminLog extends BasicLogger {
   @Message(
       id = 2205,
       value = "Child '%s' has no scheduled method '%s'. Its scheduled methods are %s")
-  IllegalArgumentException noJob(String child, String method, List<String> methods);
+  IllegalArgumentException noTimer(String child, String method, List<String> methods);
 
   @Message(
       id = 2206,
@@ -235,4 +235,10 @@ public interface AdminLog extends BasicLogger {
       value =
           "There is no loss to accept: this node knows of no lost rows, and each segment has a replica")
   String nothingLost();
+
+  @Message(
+      id = 7215,
+      value =
+          "'%s' does not offer the action '%s' at present, so nothing was done. Its status may have changed: look at it again. Its actions are: %s")
+  IllegalArgumentException notOffered(String name, String action, String offered);
 }

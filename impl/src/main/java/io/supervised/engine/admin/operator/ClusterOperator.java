@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
@@ -65,6 +66,13 @@ public record ClusterOperator(
 
   public Map<String, NodeActivity> activity() {
     return survey(NodeOperator::activity);
+  }
+
+  /** Lets the events of all nodes that answer show what an operator has done. The child is empty unless that concerns one. */
+  public void recordAction(String child, String action) {
+    UUID id = UUID.randomUUID();
+    String via = nodes.self();
+    var _ = survey(node -> node.recordAction(id, via, child, action));
   }
 
   /** The first stuck runs, by name. */

@@ -5,12 +5,15 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.spi.OperatedUnder;
 import io.supervised.spi.OperatorRules;
+import io.supervised.spi.Superseded;
 import java.lang.reflect.Constructor;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Applies the {@link OperatorRules} of the deployed entities to an operator's requests. Immutable. */
 public final class LibraryRules {
@@ -18,10 +21,16 @@ public final class LibraryRules {
   /** By the start of the names of an entity type. */
   private final Map<String, OperatorRules> byPrefix = new HashMap<>();
 
+  /** The beginnings of the names of the entities that only keep the state of an earlier release. */
+  private final Set<String> superseded = new HashSet<>();
+
   public LibraryRules(Collection<SupervisedBean> beans) {
     Map<Class<? extends OperatorRules>, OperatorRules> created = new HashMap<>();
     for (SupervisedBean bean : beans) {
       OperatedUnder declared = bean.type().getAnnotation(OperatedUnder.class);
+      if (bean.type().isAnnotationPresent(Superseded.class)) {
+        bean.entity().ifPresent(type -> superseded.add(type.prefix()));
+      }
       if (declared != null) {
         bean.entity()
             .ifPresent(type -> byPrefix.put(
@@ -41,11 +50,15 @@ public final class LibraryRules {
   }
 
   private Optional<OperatorRules> of(String child) {
-    return Optional.ofNullable(byPrefix.get(child.substring(0, child.indexOf('/') + 1)));
+    return Optional.ofNullable(byPrefix.get(prefixOf(child)));
+  }
+
+  private static String prefixOf(String child) {
+    return child.substring(0, child.indexOf('/') + 1);
   }
 
   /** One for each library that has runs. */
-  List<OperatorRules.OfRuns> ofRuns() {
+  public List<OperatorRules.OfRuns> ofRuns() {
     return byPrefix.values().stream()
         .distinct()
         .filter(OperatorRules.OfRuns.class::isInstance)
@@ -63,6 +76,19 @@ public final class LibraryRules {
   /** What is lost by the termination of a child, or of the entities whose names have this prefix. */
   public Optional<String> terminationWarning(String name) {
     return of(name).map(OperatorRules::terminationWarning);
+  }
+
+  /** Throws if a library refuses the termination of a child, or of the entities whose names have this prefix. */
+  public void checkTermination(String name) {
+    of(name).flatMap(rules -> rules.terminationRefusal(name)).ifPresent(refusal -> {
+      throw new NotExecutedException(refusal);
+    });
+  }
+
+  /** Whether lists leave out a child, or the entities whose names have this prefix. */
+  public boolean isInternal(String name) {
+    return superseded.contains(prefixOf(name))
+        || of(name).filter(OperatorRules::isInternal).isPresent();
   }
 
   public boolean isNeeded(PendingDelivery delivery) {

@@ -63,6 +63,14 @@ public final class LocalOperator implements NodeOperator {
   private final Optional<Store> store;
   private final WriteRecorder recorder;
 
+  /** Only a node with an admin endpoint shows events. */
+  private volatile ActionListener actions = (_, _, _, _) -> {};
+
+  /** Gets the arguments of {@link #recordAction}. */
+  public interface ActionListener {
+    void acted(UUID id, String via, String child, String action);
+  }
+
   public LocalOperator(
       ChildHost host,
       Executor callbacks,
@@ -87,6 +95,16 @@ public final class LocalOperator implements NodeOperator {
     this.roles = roles;
     this.store = store;
     this.recorder = recorder;
+  }
+
+  public void onAction(ActionListener listener) {
+    actions = listener;
+  }
+
+  @Override
+  public boolean recordAction(UUID id, String via, String child, String action) {
+    actions.acted(id, via, child, action);
+    return true;
   }
 
   @Override
@@ -178,18 +196,18 @@ public final class LocalOperator implements NodeOperator {
 
   @Override
   public List<JobStatus> jobs(String namePart, int limit) {
-    return new JobOperations(beans, host, segments).list(namePart, limit);
+    return new TimerOperations(beans, host, segments).list(namePart, limit);
   }
 
   @Override
   public List<JobStatus> jobsOf(String child) {
-    return new JobOperations(beans, host, segments).of(child);
+    return new TimerOperations(beans, host, segments).of(child);
   }
 
   @Override
   public Optional<JobProgress> runJob(int segment, String child, String method) {
     return find(segment, child)
-        .flatMap(target -> new JobOperations(beans, host, segments).run(target, method));
+        .flatMap(target -> new TimerOperations(beans, host, segments).run(target, method));
   }
 
   @Override
@@ -197,7 +215,7 @@ public final class LocalOperator implements NodeOperator {
       int segment, String child, String method, boolean paused) {
     return find(segment, child)
         .flatMap(
-            target -> new JobOperations(beans, host, segments).setPaused(target, method, paused));
+            target -> new TimerOperations(beans, host, segments).setPaused(target, method, paused));
   }
 
   @Override

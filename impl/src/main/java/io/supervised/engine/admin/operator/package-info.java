@@ -1,4 +1,4 @@
-/** Executes the admin endpoint's requests on other nodes: node facts, call metrics, scheduled jobs, and reading or replacing a state. */
+/** Executes the admin endpoint's requests on other nodes: node facts, call metrics, timers, and reading or replacing a state. */
 @NullMarked
 package io.supervised.engine.admin.operator;
 

@@ -64,12 +64,13 @@ public record Declarations(List<Method> methods) {
     return new TypeArguments(type).resultOf(method);
   }
 
-  /** The methods through which libraries invoke a bean, as its {@link Handler} interfaces declare them. */
+  /** The methods through which libraries invoke a bean, as its {@link Handler} interfaces declare them. A default one counts if the bean overrides it. */
   public static Stream<Method> handlerMethodsOf(Class<?> bean) {
     return typesOf(bean).stream()
         .filter(type -> type.isAnnotationPresent(Handler.class))
         .flatMap(type -> Stream.of(type.getMethods()))
-        .filter(method -> !Modifier.isStatic(method.getModifiers()));
+        .filter(method -> !Modifier.isStatic(method.getModifiers()))
+        .filter(method -> !method.isDefault() || of(bean, method).methods().size() > 1);
   }
 
   /** A type and its supertypes: the classes from the subclass upward, then the interfaces, nearest first. */

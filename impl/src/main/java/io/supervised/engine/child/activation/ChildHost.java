@@ -28,7 +28,7 @@ import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.child.metrics.NodeMetrics;
 import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.child.timer.ChildTimers;
-import io.supervised.engine.child.timer.ScheduledJobs;
+import io.supervised.engine.child.timer.DeclaredTimers;
 import io.supervised.engine.child.timer.TimerClock;
 import io.supervised.engine.codec.Codec;
 import java.lang.reflect.Method;
@@ -74,7 +74,7 @@ public final class ChildHost {
   private final CommitParticipants participants = new CommitParticipants();
   private final List<ActivationPart.Factory<?>> partFactories = new CopyOnWriteArrayList<>();
   private final ChildProblems problems;
-  private final ScheduledJobs jobs;
+  private final DeclaredTimers timers;
   private final Instant startedAt;
   private final CallChains chains = new CallChains();
   private final AbandonedCalls abandonedCalls = new AbandonedCalls();
@@ -119,7 +119,7 @@ public final class ChildHost {
     this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec, threads, failures);
     this.problems = new ChildProblems(deliveries::problems);
     Function<String, Optional<ChildTimers>> timersOf = name -> find(name).map(LiveChild::timers);
-    this.jobs = new ScheduledJobs(
+    this.timers = new DeclaredTimers(
         threads, timerClock, chains, problems, failures, this::countsCalls, timersOf);
     deliveries.onAdvance(() -> all()
         .forEach(
@@ -241,8 +241,8 @@ public final class ChildHost {
     return partFactories;
   }
 
-  public ScheduledJobs jobs() {
-    return jobs;
+  public DeclaredTimers declaredTimers() {
+    return timers;
   }
 
   /**

@@ -91,7 +91,7 @@ public final class LiveChild implements EntityActivation, Movable {
     Creation creation = Creation.of(plan.existsByState());
     this.calls = new ChildCalls(this, host, log, creation);
     this.mailbox = calls.mailbox();
-    this.timers = new ChildTimers(this, host.jobs());
+    this.timers = new ChildTimers(this, host.declaredTimers());
     this.committing = new CommittingInstance(this, host, host.modes(plan.bean().type()), creation);
     this.keeper = plan.bean()
         .state()

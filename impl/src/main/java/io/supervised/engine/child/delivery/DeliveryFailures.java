@@ -75,7 +75,7 @@ public final class DeliveryFailures {
       } else if (DeliveryRules.isRejection(cause) && begun >= unsettledUntil) {
         before = before.with(Status.NOT_APPLIED);
       } else if (DeliveryRules.isRejection(cause) && hasHandler(message)) {
-        Attempts next = rules().afterFailure(before, text(cause), false, now());
+        Attempts next = rules().afterFailure(before, text(cause), false, node.retryDelays(), now());
         return Optional.of(next.at(Math.max(next.next(), unsettledUntil)));
       }
     }
@@ -91,8 +91,8 @@ public final class DeliveryFailures {
   Attempts of(PendingMessage message, Throwable cause) {
     int outage = DeliveryRules.isTransient(Refusals.reasonOf(cause)) ? countOutage(message) : 0;
     Attempts next = outage > 0
-        ? rules().afterOutage(message.attempts(), text(cause), outage, now())
-        : rules().afterFailure(message.attempts(), text(cause), true, now());
+        ? rules().afterOutage(message.attempts(), text(cause), outage, node.retryDelays(), now())
+        : rules().afterFailure(message.attempts(), text(cause), true, node.retryDelays(), now());
     String name = child.plan().name();
     if (next.isParked() && next.status() == Status.NOT_APPLIED && hasHandler(message)) {
       report(

@@ -6,6 +6,7 @@ import io.supervised.Child;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.problem.LossReport;
+import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.child.FailureLog;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.EntityType;
@@ -84,6 +85,7 @@ public final class NodeDeliveries {
   final ChildThreads threads;
   final FailureLog failures;
   private volatile InstantSource time;
+  private volatile RetryDelays retryDelays = RetryDelays.SPREAD;
   private final Clock clock;
   private final Codec codec;
 
@@ -280,7 +282,12 @@ public final class NodeDeliveries {
   /** Replaces the source of the time, for a test. */
   public void useClock(InstantSource source) {
     time = source;
+    retryDelays = RetryDelays.EXACT;
     clockChanged();
+  }
+
+  public RetryDelays retryDelays() {
+    return retryDelays;
   }
 
   /** Begins the deliveries that are due after a test has advanced the time. */

@@ -13,7 +13,7 @@ import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.TimeLimitExceededException;
 import io.supervised.engine.base.failure.FailureReason;
-import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.codec.snapshot.PendingWork;
@@ -122,22 +122,29 @@ public record DeliveryRules(
   }
 
   /** Schedules the next attempt after that many transient failures, which do not count. */
-  public Attempts afterOutage(Attempts before, String cause, int outages, long now) {
+  public Attempts afterOutage(
+      Attempts before, String cause, int outages, RetryDelays delays, long now) {
     return new Attempts(
-        before.failures(), now + delayAfter(before.failures() + outages), cause, before.status());
+        before.failures(),
+        now + delayAfter(before.failures() + outages, delays),
+        cause,
+        before.status());
   }
 
-  private long delayAfter(int failures) {
-    return Math.max(backoff, new Backoff(backoff, maxBackoff).after(failures));
+  private long delayAfter(int failures, RetryDelays delays) {
+    return delays
+        .after(Duration.ofMillis(backoff), Duration.ofMillis(maxBackoff), failures)
+        .toMillis();
   }
 
   /** Counts a failure, and schedules the next attempt or parks the delivery. */
-  public Attempts afterFailure(Attempts before, String cause, boolean mayPark, long now) {
+  public Attempts afterFailure(
+      Attempts before, String cause, boolean mayPark, RetryDelays delays, long now) {
     int failures = before.failures() + 1;
 
     return new Attempts(
         failures,
-        mayPark && failures >= maxAttempts ? PendingWork.NEVER : now + delayAfter(failures),
+        mayPark && failures >= maxAttempts ? PendingWork.NEVER : now + delayAfter(failures, delays),
         cause,
         before.status());
   }

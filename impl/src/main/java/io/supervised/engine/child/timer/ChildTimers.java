@@ -38,7 +38,7 @@ public final class ChildTimers {
   private static final Duration SHORT_DELAY = Duration.ofSeconds(1);
 
   private final HostedChild child;
-  private final ScheduledJobs jobs;
+  private final DeclaredTimers timers;
   private volatile List<CronTimer> cronTimers = List.of();
   private volatile Map<String, TimerEntry> periodic = Map.of();
   private Set<TimerEntry> due = Set.of(); // under the lock; most children never have any
@@ -48,13 +48,13 @@ public final class ChildTimers {
   private volatile boolean started;
   private volatile boolean stopped;
 
-  public ChildTimers(HostedChild child, ScheduledJobs jobs) {
+  public ChildTimers(HostedChild child, DeclaredTimers timers) {
     this.child = child;
-    this.jobs = jobs;
+    this.timers = timers;
   }
 
   private ScheduledWorkRunner runner() {
-    return new ScheduledWorkRunner(child, jobs);
+    return new ScheduledWorkRunner(child, timers);
   }
 
   /** Starts the timers that the bean declares; called when the child has become active. */
@@ -64,13 +64,13 @@ public final class ChildTimers {
       String name = each.method().getName();
       OwedRun owed = new OwedRun(child, name);
       Duration delay = owed.due()
-          .map(time -> Duration.between(jobs.clock.instant(), time))
+          .map(time -> Duration.between(timers.clock.instant(), time))
           .filter(left -> left.compareTo(each.initialDelay()) < 0)
           .orElse(each.initialDelay());
-      long first = jobs.clock.nanoTime() + (delay.isNegative() ? 0 : delay.toNanos());
+      long first = timers.clock.nanoTime() + (delay.isNegative() ? 0 : delay.toNanos());
       byName.put(
           name,
-          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN, owed, Hold.NONE)
+          new TimerEntry(runner().timer(each.method()), each.period(), Source.BEAN, owed, Hold.NONE)
               .scheduleAt(child.plan().schedule().due().getOrDefault(name, first)));
     }
     periodic = Map.copyOf(byName);
@@ -162,7 +162,7 @@ public final class ChildTimers {
   /** A task cannot survive a passivation, so no more children may wait for one than may be active. */
   private synchronized void checkRoom() {
     int limit = child.bean().policy().onDemand().map(OnDemand::maxActive).orElse(Integer.MAX_VALUE);
-    if (lastingTasks == 0 && jobs.waitingChildren(child.bean()).get() >= limit) {
+    if (lastingTasks == 0 && timers.waitingChildren(child.bean()).get() >= limit) {
       throw ChildLog.LOG.tooManyTasks(child.plan().name(), limit);
     }
   }
@@ -297,13 +297,13 @@ public final class ChildTimers {
       due = new HashSet<>();
     }
     if (due.add(timed) && timed.hold == Hold.LASTING && lastingTasks++ == 0) {
-      jobs.waitingChildren(child.bean()).incrementAndGet();
+      timers.waitingChildren(child.bean()).incrementAndGet();
     }
   }
 
   private synchronized void remove(TimerEntry timed) {
     if (!due.isEmpty() && due.remove(timed) && timed.hold == Hold.LASTING && --lastingTasks == 0) {
-      jobs.waitingChildren(child.bean()).decrementAndGet();
+      timers.waitingChildren(child.bean()).decrementAndGet();
     }
   }
 
@@ -372,7 +372,7 @@ public final class ChildTimers {
     }
 
     private TimerEntry scheduleAfter(Duration delay) {
-      return scheduleAt(jobs.clock.nanoTime() + (delay.isNegative() ? 0 : delay.toNanos()));
+      return scheduleAt(timers.clock.nanoTime() + (delay.isNegative() ? 0 : delay.toNanos()));
     }
 
     /** Also sets the due time of a cancelled entry, which the next activation may inherit. */
@@ -398,7 +398,7 @@ public final class ChildTimers {
     }
 
     private void begin(long millis) {
-      next = jobs.threads.trySchedule(this::fire, millis);
+      next = timers.threads.trySchedule(this::fire, millis);
     }
 
     private void fire() {
@@ -424,7 +424,7 @@ public final class ChildTimers {
 
     private void leaveToSuccessor() {
       if (owed != null) {
-        var _ = owed.record(jobs.clock.instant());
+        var _ = owed.record(timers.clock.instant());
       }
     }
 
@@ -432,14 +432,14 @@ public final class ChildTimers {
     private CompletionStage<Boolean> recordDueTime() {
       return owed == null || (!hasRun && owed.due().isPresent())
           ? CompletableFuture.completedStage(true)
-          : owed.record(jobs.clock.instant().plus(remaining()));
+          : owed.record(timers.clock.instant().plus(remaining()));
     }
 
     /** A simulated clock may not have advanced, and the timer then waits again. */
     private synchronized boolean takeTurn() {
       if (!waiting || cancelled) {
         return false;
-      } else if (jobs.clock.isSimulated() && remaining().toNanos() > 0) {
+      } else if (timers.clock.isSimulated() && remaining().toNanos() > 0) {
         clockChanged();
         return false;
       }
@@ -448,7 +448,7 @@ public final class ChildTimers {
     }
 
     private synchronized Duration remaining() {
-      return Duration.ofNanos(dueNanos - jobs.clock.nanoTime());
+      return Duration.ofNanos(dueNanos - timers.clock.nanoTime());
     }
 
     private synchronized void clockChanged() {
@@ -478,7 +478,7 @@ public final class ChildTimers {
     private synchronized Optional<Instant> dueAt() {
       return next == null || next.isDone()
           ? Optional.empty()
-          : Optional.of(jobs.clock.instant().plusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
+          : Optional.of(timers.clock.instant().plusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
     }
 
     private synchronized boolean isCancelled() {

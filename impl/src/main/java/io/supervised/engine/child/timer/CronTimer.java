@@ -38,7 +38,7 @@ final class CronTimer implements Delivery {
     this.method = method;
     this.child = runner.child();
     this.runner = runner;
-    this.clock = runner.jobs().clock;
+    this.clock = runner.timers().clock;
   }
 
   /** Starts waiting for ticks. A missed tick is due immediately if the method catches up on missed ticks. */
@@ -124,7 +124,7 @@ final class CronTimer implements Delivery {
       if (next != null) {
         next.cancel(false); // a step of the clock must not begin a second series of waits
       }
-      next = runner.jobs().threads.trySchedule(this::checkDue, Math.max(0, wait.toMillis()));
+      next = runner.timers().threads.trySchedule(this::checkDue, Math.max(0, wait.toMillis()));
     }
   }
 
@@ -187,7 +187,7 @@ final class CronTimer implements Delivery {
       return;
     }
     setLastTick(now);
-    runner.execute(runner.job(method.method()), instance);
+    runner.execute(runner.timer(method.method()), instance);
     waitForNext();
   }
 

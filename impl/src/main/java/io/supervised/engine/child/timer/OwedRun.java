@@ -2,7 +2,7 @@ package io.supervised.engine.child.timer;
 
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.CronMethod;
-import io.supervised.engine.child.bean.JobPause;
+import io.supervised.engine.child.bean.TimerPause;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -20,7 +20,7 @@ public record OwedRun(HostedChild child, String method) {
 
   /** When the run of a passivated child is due, unless the method is paused. */
   public static Optional<Instant> nextOf(String method, Map<String, Instant> ticks) {
-    return dueIn(ticks, method).filter(due -> JobPause.since(ticks, method).isEmpty());
+    return dueIn(ticks, method).filter(due -> TimerPause.since(ticks, method).isEmpty());
   }
 
   /** Whether the ticks leave a run of any method to the next activation, as a waiting cron tick does too. */

@@ -2,7 +2,7 @@ package io.supervised.engine.child.timer;
 
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.bean.JobPause;
+import io.supervised.engine.child.bean.TimerPause;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.CallChains;
@@ -11,7 +11,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 /** Runs scheduled work as a call without a caller. */
-record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
+record ScheduledWorkRunner(HostedChild child, DeclaredTimers timers) {
 
   /** A piece of scheduled work. */
   interface Work {
@@ -23,10 +23,10 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     return instance -> {
       try {
         work.runOn(instance);
-        jobs.problems.runSucceeded(child.plan(), method);
+        timers.problems.runSucceeded(child.plan(), method);
       } catch (InvocationTargetException | RuntimeException | Error thrown) {
         if (child.workEnd().isFailure()) {
-          jobs.problems.runFailed(child.plan(), method, thrown);
+          timers.problems.runFailed(child.plan(), method, thrown);
         } else {
           child
               .stopReason()
@@ -42,10 +42,10 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
    * The scheduled run of an {@code @Every} or {@code @Cron} method. A paused method keeps its schedule and its turns, and only the
    * invocation is left out, so that a pause lets no entity expire.
    */
-  Work job(Method method) {
-    Work run = monitored(method.getName(), jobs.recorded(child, method, result -> {}));
+  Work timer(Method method) {
+    Work run = monitored(method.getName(), timers.recorded(child, method, result -> {}));
     return instance -> {
-      if (JobPause.since(child.plan().ticks().get(), method.getName()).isEmpty()) {
+      if (TimerPause.since(child.plan().ticks().get(), method.getName()).isEmpty()) {
         run.runOn(instance);
       }
     };
@@ -56,7 +56,7 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     if (child.isTerminating()) {
       return true;
     }
-    CallChains.Link before = jobs.chains.enter(List.of(), child.plan().name());
+    CallChains.Link before = timers.chains.enter(List.of(), child.plan().name());
     try {
       work.runOn(instance);
       return true;
@@ -65,7 +65,7 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     } catch (IllegalAccessException | RuntimeException | Error thrown) {
       logFailure(thrown);
     } finally {
-      jobs.chains.leave(before);
+      timers.chains.leave(before);
     }
     return child.workEnd().isFailure();
   }
@@ -73,7 +73,7 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
   /** Logs a failure unless the child stops: a crash is logged when the activation ends. */
   void logFailure(Throwable thrown) {
     if (!child.isAboutToStop()) {
-      jobs.failures.report(
+      timers.failures.report(
           child.bean().name(),
           "timer",
           thrown,

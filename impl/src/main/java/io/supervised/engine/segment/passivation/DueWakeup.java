@@ -3,8 +3,8 @@ package io.supervised.engine.segment.passivation;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
-import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimerPause;
 import io.supervised.engine.child.timer.OwedRun;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentSupervisor;
@@ -232,7 +232,7 @@ public final class DueWakeup {
 
   private Stream<Instant> nextTicks(SupervisedBean bean, ChildEntry entry) {
     return bean.crons().stream()
-        .filter(cron -> JobPause.since(entry.history().ticks(), cron.name()).isEmpty())
+        .filter(cron -> TimerPause.since(entry.history().ticks(), cron.name()).isEmpty())
         .flatMap(cron -> cron.dueTime(entry.history().ticks(), host.startedAt()).stream());
   }
 

@@ -10,10 +10,10 @@ import io.supervised.engine.child.activation.ManualScheduler;
 import io.supervised.engine.child.bean.BeanBuilder;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.child.bean.TimedMethod;
+import io.supervised.engine.child.bean.TimerPause;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,12 +196,12 @@ class CronTimerTest {
   @Test
   void a_paused_method_runs_no_tick_until_it_is_resumed() {
     Map<String, Instant> ticks = new ConcurrentHashMap<>(lastRun(Duration.ofDays(-2)));
-    ticks.put(JobPause.tickKey("tick"), time.instant());
+    ticks.put(TimerPause.tickKey("tick"), time.instant());
     try (ChildFixture fixture = started(OFTEN, Missed.RUN_ONCE, ticks)) {
       advance(Duration.ZERO, fixture);
       advance(PERIOD, fixture);
       assertThat(runs).isEmpty();
-      ticks.remove(JobPause.tickKey("tick"));
+      ticks.remove(TimerPause.tickKey("tick"));
       advance(PERIOD, fixture);
       assertThat(runs).hasSize(1);
     }

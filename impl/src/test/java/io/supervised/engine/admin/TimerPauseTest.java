@@ -58,7 +58,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** An operator pauses and resumes scheduled methods with the command line. */
 @Tag("nodes")
-class JobPauseTest {
+class TimerPauseTest {
 
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration EXPIRY = Duration.ofDays(3);

@@ -11,9 +11,10 @@ import org.jboss.logging.annotations.MessageLogger;
 
 /** Messages about the pauses of scheduled methods. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
-public interface JobLog extends BasicLogger {
+public interface TimerLog extends BasicLogger {
 
-  JobLog LOG = Logger.getMessageLogger(MethodHandles.lookup(), JobLog.class, "io.supervised.child");
+  TimerLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), TimerLog.class, "io.supervised.child");
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(

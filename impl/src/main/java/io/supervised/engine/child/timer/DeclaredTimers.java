@@ -13,11 +13,11 @@ import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.CronMethod;
-import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimedMethod;
+import io.supervised.engine.child.bean.TimerPause;
 import io.supervised.engine.child.executor.ChildThreads;
-import io.supervised.engine.child.log.JobLog;
+import io.supervised.engine.child.log.TimerLog;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.timer.ScheduledWorkRunner.Work;
 import java.lang.reflect.Method;
@@ -40,11 +40,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Records the runs of this node's {@code @Every} and {@code @Cron} methods, and runs one on an operator's request. Thread-safe. */
-public final class ScheduledJobs {
+public final class DeclaredTimers {
 
   private static final int CAPACITY = 10_000;
 
-  private record Job(String child, String method) {}
+  private record TimerKey(String child, String method) {}
 
   final ChildThreads threads;
   final TimerClock clock;
@@ -53,11 +53,11 @@ public final class ScheduledJobs {
   final FailureLog failures;
   private final BooleanSupplier monitored;
   private final Function<String, Optional<ChildTimers>> timersOf;
-  private final Set<Job> running = ConcurrentHashMap.newKeySet();
+  private final Set<TimerKey> running = ConcurrentHashMap.newKeySet();
   private final Map<String, AtomicInteger> waitingChildren = new ConcurrentHashMap<>();
 
   /** Outlives activations, because a failed run often crashes its child. Oldest first. */
-  private final Map<Job, JobRun> lastRuns = new BoundedMap<>(CAPACITY);
+  private final Map<TimerKey, JobRun> lastRuns = new BoundedMap<>(CAPACITY);
 
   /**
    * Creates an empty record.
@@ -65,7 +65,7 @@ public final class ScheduledJobs {
    * @param monitored whether the node has an admin endpoint
    * @param timersOf finds the timers of a running child
    */
-  public ScheduledJobs(
+  public DeclaredTimers(
       ChildThreads threads,
       TimerClock clock,
       CallChains chains,
@@ -87,8 +87,8 @@ public final class ScheduledJobs {
     Map<String, Instant> ticks = child.ticks().get();
     if (!ticks.isEmpty()) {
       for (Method method : methods(child.bean())) {
-        JobPause.since(ticks, method.getName())
-            .ifPresent(since -> JobLog.LOG.paused(method.getName(), child.name(), since));
+        TimerPause.since(ticks, method.getName())
+            .ifPresent(since -> TimerLog.LOG.paused(method.getName(), child.name(), since));
       }
     }
   }
@@ -115,11 +115,11 @@ public final class ScheduledJobs {
 
   Work recorded(HostedChild child, Method method, Consumer<JobRun> listener) {
     return instance -> {
-      Job job = new Job(child.plan().name(), method.getName());
+      TimerKey timer = new TimerKey(child.plan().name(), method.getName());
       Instant started = clock.instant().truncatedTo(ChronoUnit.MILLIS);
       long begun = System.nanoTime();
       String failure = "";
-      running.add(job);
+      running.add(timer);
       try {
         instance.invoke(method, new Object[0]);
       } catch (ReflectiveOperationException | RuntimeException | Error thrown) {
@@ -130,9 +130,9 @@ public final class ScheduledJobs {
             new JobRun(started, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun), failure);
         boolean counts = failure.isEmpty() || child.workEnd().isFailure(); // a stop is no result
         if (counts) {
-          remember(job, run);
+          remember(timer, run);
         }
-        running.remove(job);
+        running.remove(timer);
         if (counts) {
           replicate(child, method, run);
         }
@@ -141,9 +141,9 @@ public final class ScheduledJobs {
     };
   }
 
-  private synchronized void remember(Job job, JobRun run) {
-    lastRuns.remove(job);
-    lastRuns.put(job, run);
+  private synchronized void remember(TimerKey timer, JobRun run) {
+    lastRuns.remove(timer);
+    lastRuns.put(timer, run);
   }
 
   /** This costs a write, which neither a frequent {@code @Every} method nor a node without an admin endpoint should pay. */
@@ -154,23 +154,23 @@ public final class ScheduledJobs {
     }
   }
 
-  private synchronized Optional<JobRun> lastRun(Job job, Map<String, Instant> ticks) {
+  private synchronized Optional<JobRun> lastRun(TimerKey timer, Map<String, Instant> ticks) {
     return Stream.concat(
-            Stream.ofNullable(lastRuns.get(job)), JobRun.in(ticks, job.method()).stream())
+            Stream.ofNullable(lastRuns.get(timer)), JobRun.in(ticks, timer.method()).stream())
         .max(Comparator.comparing(JobRun::started));
   }
 
   /** Whether the last run of any of the child's methods has failed. */
   public boolean hasFailure(String child, SupervisedBean bean, Map<String, Instant> ticks) {
     return methods(bean).stream()
-        .flatMap(method -> lastRun(new Job(child, method.getName()), ticks).stream())
+        .flatMap(method -> lastRun(new TimerKey(child, method.getName()), ticks).stream())
         .anyMatch(run -> !run.failure().isEmpty());
   }
 
   /** Whether any of the bean's methods is paused. */
   public boolean hasPause(SupervisedBean bean, Map<String, Instant> ticks) {
     return methods(bean).stream()
-        .anyMatch(method -> JobPause.since(ticks, method.getName()).isPresent());
+        .anyMatch(method -> TimerPause.since(ticks, method.getName()).isPresent());
   }
 
   /** The number of the bean's children on this node that a task keeps active for longer than a moment. */
@@ -178,32 +178,33 @@ public final class ScheduledJobs {
     return waitingChildren.computeIfAbsent(bean.name(), first -> new AtomicInteger());
   }
 
-  /** The jobs of a child of this node's segments, whether or not it is active. */
+  /** The timers of a child of this node's segments, whether or not it is active. */
   public List<JobStatus> of(
       String child, SupervisedBean bean, Map<String, Instant> ticks, boolean passivated) {
     Optional<ChildTimers> live = timersOf.apply(child);
-    List<JobStatus> jobs = new ArrayList<>();
+    List<JobStatus> statuses = new ArrayList<>();
     for (CronMethod cron : bean.crons()) {
       boolean scheduled = live.isPresent() || (passivated && cron.missed() == Cron.Missed.RUN_ONCE);
       Optional<Instant> next = scheduled ? cron.schedule().next(clock.instant()) : Optional.empty();
-      jobs.add(status(new Job(child, cron.name()), cron.expression(), ticks, next));
+      statuses.add(status(new TimerKey(child, cron.name()), cron.expression(), ticks, next));
     }
     for (TimedMethod timed : bean.timers()) {
       String name = timed.method().getName();
       String period = timed.period().toString().substring("PT".length()).toLowerCase(Locale.ROOT);
       Optional<Instant> next =
           passivated ? OwedRun.nextOf(name, ticks) : live.flatMap(timers -> timers.nextRun(name));
-      jobs.add(status(new Job(child, name), "every " + period, ticks, next));
+      statuses.add(status(new TimerKey(child, name), "every " + period, ticks, next));
     }
-    return jobs;
+    return statuses;
   }
 
   private JobStatus status(
-      Job job, String schedule, Map<String, Instant> ticks, Optional<Instant> next) {
-    boolean isRunning = running.contains(job);
-    JobRun last = lastRun(job, ticks).orElse(null);
-    Instant pausedSince = JobPause.since(ticks, job.method()).orElse(null);
+      TimerKey timer, String schedule, Map<String, Instant> ticks, Optional<Instant> next) {
+    boolean isRunning = running.contains(timer);
+    JobRun last = lastRun(timer, ticks).orElse(null);
+    Instant pausedSince = TimerPause.since(ticks, timer.method()).orElse(null);
     Instant due = pausedSince == null ? next.orElse(null) : null;
-    return new JobStatus(job.child(), job.method(), schedule, isRunning, last, due, pausedSince);
+    return new JobStatus(
+        timer.child(), timer.method(), schedule, isRunning, last, due, pausedSince);
   }
 }

@@ -10,11 +10,11 @@ import java.util.Optional;
  * <p>It is stored among the child's ticks as {@code "method#paused"}, with the time at which it began. No method has such a name, and the
  * ticks follow the child through a restart, move, failover, passivation and backup.
  */
-public final class JobPause {
+public final class TimerPause {
 
   private static final String MARK = "#paused";
 
-  private JobPause() {}
+  private TimerPause() {}
 
   public static String tickKey(String method) {
     return method + MARK;

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that list {@code @Every} and {@code @Cron} methods, run one immediately, and pause or resume one. */
-public record JobRoutes(ClusterOperator cluster) {
+public record TimerRoutes(ClusterOperator cluster) {
 
   public void addTo(AdminRouteTable routes) {
     routes.report("/api/jobs", this::list);
@@ -26,7 +26,7 @@ public record JobRoutes(ClusterOperator cluster) {
     }
   }
 
-  /** The jobs of one child, for its explanation. */
+  /** The timers of one child, for its explanation. */
   public List<?> of(String child) {
     return rows(cluster.survey(node -> node.jobsOf(child)));
   }
@@ -35,24 +35,24 @@ public record JobRoutes(ClusterOperator cluster) {
     int limit = request.limit();
     String name = request.optional("name").orElse("");
     Map<String, List<JobStatus>> answers = cluster.survey(node -> node.jobs(name, limit + 1));
-    List<Job> rows = rows(answers);
-    record Report(List<String> silentNodes, List<Job> jobs, boolean more) {}
+    List<TimerRow> rows = rows(answers);
+    record Report(List<String> silentNodes, List<TimerRow> jobs, boolean more) {}
     return new Report(
         cluster.silent(answers), rows.stream().limit(limit).toList(), rows.size() > limit);
   }
 
-  private static List<Job> rows(Map<String, List<JobStatus>> answers) {
+  private static List<TimerRow> rows(Map<String, List<JobStatus>> answers) {
     return answers.values().stream()
         .flatMap(List::stream)
-        .sorted(Comparator.comparing((JobStatus job) -> !job.hasFailed())
-            .thenComparing(job -> !job.isPaused())
+        .sorted(Comparator.comparing((JobStatus timer) -> !timer.hasFailed())
+            .thenComparing(timer -> !timer.isPaused())
             .thenComparing(JobStatus::child)
             .thenComparing(JobStatus::method))
-        .map(JobRoutes::row)
+        .map(TimerRoutes::row)
         .toList();
   }
 
-  private record Job(
+  private record TimerRow(
       String child,
       String method,
       String schedule,
@@ -61,26 +61,32 @@ public record JobRoutes(ClusterOperator cluster) {
       @Nullable Instant pausedSince,
       @Inline Object last) {}
 
-  private static Job row(JobStatus job) {
-    Instant next = job.next();
+  private static TimerRow row(JobStatus timer) {
+    Instant next = timer.next();
     String nextRun = next == null ? "" : next.truncatedTo(ChronoUnit.SECONDS).toString();
-    Object last = result(job.last(), "none");
-    return new Job(
-        job.child(), job.method(), job.schedule(), job.running(), nextRun, pausedSince(job), last);
+    Object last = result(timer.last(), "none");
+    return new TimerRow(
+        timer.child(),
+        timer.method(),
+        timer.schedule(),
+        timer.running(),
+        nextRun,
+        pausedSince(timer),
+        last);
   }
 
-  private static @Nullable Instant pausedSince(JobStatus job) {
-    Instant since = job.pausedSince();
+  private static @Nullable Instant pausedSince(JobStatus timer) {
+    Instant since = timer.pausedSince();
     return since == null ? null : since.truncatedTo(ChronoUnit.SECONDS);
   }
 
   private Response setPaused(Request request, boolean paused) {
     String child = request.required("name");
     String method = request.required("method");
-    JobStatus job = cluster.askHolder(
+    JobStatus timer = cluster.askHolder(
         child, (node, segment) -> node.setJobPaused(segment, child, method, paused));
     record Result(boolean done, @Nullable Instant pausedSince, boolean running) {}
-    return Response.of(new Result(true, pausedSince(job), job.running()));
+    return Response.of(new Result(true, pausedSince(timer), timer.running()));
   }
 
   private Response run(Request request) {

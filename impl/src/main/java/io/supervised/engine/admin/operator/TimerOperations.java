@@ -8,14 +8,14 @@ import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.log.JobLog;
-import io.supervised.engine.child.timer.ScheduledJobs;
+import io.supervised.engine.child.log.TimerLog;
+import io.supervised.engine.child.timer.DeclaredTimers;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.hosting.SegmentHost;
-import io.supervised.engine.segment.registrar.JobPauseChange;
 import io.supervised.engine.segment.registrar.StateReplacement;
+import io.supervised.engine.segment.registrar.TimerPauseChange;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Lists, runs and pauses the scheduled jobs of the children in this node's segments. Methods block. */
-record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost segments) {
+/** Lists, runs and pauses the timers of the children in this node's segments. Methods block. */
+record TimerOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost segments) {
 
   private record Owner(
       String name,
@@ -39,7 +39,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
 
   List<JobStatus> list(String namePart, int limit) {
     List<SupervisedBean> scheduled =
-        beans.stream().filter(bean -> !ScheduledJobs.methods(bean).isEmpty()).toList();
+        beans.stream().filter(bean -> !DeclaredTimers.methods(bean).isEmpty()).toList();
     if (scheduled.isEmpty()) {
       return List.of();
     }
@@ -55,14 +55,14 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
         first.pollLast();
       }
     });
-    return first.stream().flatMap(owner -> jobs(owner).stream()).toList();
+    return first.stream().flatMap(owner -> timers(owner).stream()).toList();
   }
 
   List<JobStatus> of(String child) {
     return Waits.join(segments.load(child))
         .filter(entry -> entry.shouldRun() || entry.isPassivated())
         .flatMap(entry -> owner(child, entry))
-        .map(this::jobs)
+        .map(this::timers)
         .orElse(List.of());
   }
 
@@ -75,33 +75,33 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
             bean,
             ticks,
             entry.isPassivated(),
-            host.jobs().hasFailure(child, bean, ticks),
-            host.jobs().hasPause(bean, ticks)));
+            host.declaredTimers().hasFailure(child, bean, ticks),
+            host.declaredTimers().hasPause(bean, ticks)));
   }
 
-  private List<JobStatus> jobs(Owner owner) {
-    return host.jobs().of(owner.name(), owner.bean(), owner.ticks(), owner.passivated());
+  private List<JobStatus> timers(Owner owner) {
+    return host.declaredTimers().of(owner.name(), owner.bean(), owner.ticks(), owner.passivated());
   }
 
   Optional<JobProgress> run(TargetChild child, String name) {
-    Method method = requireJob(child, name);
+    Method method = requireTimer(child, name);
     requireStore(child);
     Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {
       var _ = child.held().ask(StateReplacement::wake);
       return Optional.empty();
     }
-    MailboxTask<JobRun> task = host.jobs().runNow(live.get(), method);
+    MailboxTask<JobRun> task = host.declaredTimers().runNow(live.get(), method);
     return child.awaitEnd(task)
         ? Waits.join(task.result()).map(JobProgress::new)
         : Optional.of(new JobProgress(null));
   }
 
   Optional<JobStatus> setPaused(TargetChild child, String name, boolean paused) {
-    requireJob(child, name);
+    requireTimer(child, name);
     requireStore(child);
     Instant now = host.timerClock().instant().truncatedTo(ChronoUnit.MILLIS);
-    JobPauseChange change = new JobPauseChange(name, paused, now);
+    TimerPauseChange change = new TimerPauseChange(name, paused, now);
     return child
         .held()
         .ask(change::applyTo)
@@ -109,20 +109,22 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
         .map(reply -> TargetChild.await(reply)
             .filter(Reply::isDone)
             .flatMap(done -> status(child, name))
-            .orElseThrow(() -> JobLog.LOG.unconfirmed(name, child.name())));
+            .orElseThrow(() -> TimerLog.LOG.unconfirmed(name, child.name())));
   }
 
   /** Empty if the child has left this node. */
   private Optional<JobStatus> status(TargetChild child, String name) {
-    return of(child.name()).stream().filter(job -> job.method().equals(name)).findFirst();
+    return of(child.name()).stream()
+        .filter(timer -> timer.method().equals(name))
+        .findFirst();
   }
 
-  private static Method requireJob(TargetChild child, String name) {
-    List<Method> methods = ScheduledJobs.methods(child.bean());
+  private static Method requireTimer(TargetChild child, String name) {
+    List<Method> methods = DeclaredTimers.methods(child.bean());
     return methods.stream()
         .filter(each -> each.getName().equals(name))
         .findFirst()
-        .orElseThrow(() -> AdminLog.LOG.noJob(
+        .orElseThrow(() -> AdminLog.LOG.noTimer(
             child.name(), name, methods.stream().map(Method::getName).toList()));
   }
 

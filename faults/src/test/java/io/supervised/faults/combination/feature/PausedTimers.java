@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Each client pauses and resumes the timer of its own entity. No activation runs it during an acknowledged pause. */
-public final class PausedJobs implements Feature {
+public final class PausedTimers implements Feature {
 
   /** The reading at the start of the pause, by client. */
   private final Map<String, Reading> paused = new ConcurrentHashMap<>();

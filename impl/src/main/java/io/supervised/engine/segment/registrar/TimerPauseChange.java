@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.registrar;
 
-import io.supervised.engine.child.bean.JobPause;
-import io.supervised.engine.child.log.JobLog;
+import io.supervised.engine.child.bean.TimerPause;
+import io.supervised.engine.child.log.TimerLog;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentSupervisor;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
  * @param paused whether the method is to be paused
  * @param now by the clock of the timers
  */
-public record JobPauseChange(String method, boolean paused, Instant now) {
+public record TimerPauseChange(String method, boolean paused, Instant now) {
 
   /**
    * For the thread of the segments.
@@ -47,14 +47,14 @@ public record JobPauseChange(String method, boolean paused, Instant now) {
   private CompletionStage<Reply> change(
       SegmentSupervisor segment, String child, ChildEntry before) {
     if (paused) {
-      JobLog.LOG.paused(method, child, now);
-      return segment.decide(child, controller -> controller.pauseJob(method, now));
+      TimerLog.LOG.paused(method, child, now);
+      return segment.decide(child, controller -> controller.pauseTimer(method, now));
     }
-    JobLog.LOG.resumed(method, child, since(before).orElseThrow());
-    return segment.decide(child, controller -> controller.resumeJob(method, now));
+    TimerLog.LOG.resumed(method, child, since(before).orElseThrow());
+    return segment.decide(child, controller -> controller.resumeTimer(method, now));
   }
 
   private Optional<Instant> since(ChildEntry entry) {
-    return JobPause.since(entry.history().ticks(), method);
+    return TimerPause.since(entry.history().ticks(), method);
   }
 }
