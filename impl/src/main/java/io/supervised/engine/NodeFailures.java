@@ -2,9 +2,9 @@ package io.supervised.engine;
 
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.failure.MessageParser;
-import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.ledger.RetryDelays;
 import io.supervised.spi.Failures;
 import java.time.Duration;
 import java.util.Optional;

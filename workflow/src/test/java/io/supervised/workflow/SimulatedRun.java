@@ -4,7 +4,7 @@ import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.engine.NodeFailures;
-import io.supervised.engine.base.retry.RetryDelays;
+import io.supervised.engine.child.ledger.RetryDelays;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.ValueCodec;

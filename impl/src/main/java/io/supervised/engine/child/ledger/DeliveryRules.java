@@ -13,7 +13,6 @@ import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.TimeLimitExceededException;
 import io.supervised.engine.base.failure.FailureReason;
-import io.supervised.engine.base.retry.RetryDelays;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.codec.snapshot.PendingWork;

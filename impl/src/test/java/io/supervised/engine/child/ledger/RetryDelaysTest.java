@@ -1,7 +1,7 @@
-package io.supervised.engine.base.retry;
+package io.supervised.engine.child.ledger;
 
-import static io.supervised.engine.base.retry.RetryDelays.EXACT;
-import static io.supervised.engine.base.retry.RetryDelays.SPREAD;
+import static io.supervised.engine.child.ledger.RetryDelays.EXACT;
+import static io.supervised.engine.child.ledger.RetryDelays.SPREAD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.supervised.engine.base.retry;
+package io.supervised.engine.child.ledger;
 
 import java.time.Duration;
 import java.util.Collections;
