@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
@@ -252,6 +253,12 @@ public final class QueuedJobs implements Feature {
     assertThat(progress)
         .as("the batch " + client.key())
         .isEqualTo(new BatchProgress(BATCH, 0, 0, BATCH));
+  }
+
+  /** The refunds and their observer fail on purpose. */
+  @Override
+  public Set<String> warnings() {
+    return Set.of("SUPV08930", "SUPV08944");
   }
 
   /** Low enough for the queue to write runs and to merge them. */
