@@ -53,6 +53,15 @@ public interface Outbox {
   void send(Map<String, byte[]> messages, @Nullable String lane);
 
   /**
+   * As {@link #send}, but the messages are handed over in their order, and after those of the sequence that any node has committed
+   * before this call. No failure changes that order. Each message costs a further row and several statements.
+   *
+   * @param messages by their subjects
+   * @param sequence differs from all subjects. {@link #awaitCommitted} takes it as the subject of all its messages.
+   */
+  void sendInSequence(Map<String, byte[]> messages, String sequence);
+
+  /**
    * As {@link #send}, but each message precedes those that this transaction has already sent for its subject. It can thus
    * withdraw them before they take effect.
    *

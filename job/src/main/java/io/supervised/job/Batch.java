@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It is a supported value, as a {@link Job} is. A copy retains the options of its queue, but they do not count for equality.
  *
  * <p>A batch and all its jobs are retained for the {@link JobQueue#retention} after the last one has ended, and for 30 days more if one has failed.
- * The jobs join the queue in the order of their inputs, unless a JTA transaction submits them.
+ * The jobs join the queue in the order of their inputs. In a JTA transaction, that needs a key and {@link JobQueue#keepOrder}.
  *
  * <p>In a JTA transaction, a unit of work or the call of an entity, its commands commit as a
  * {@linkplain WorkQueue#submit submission} does.

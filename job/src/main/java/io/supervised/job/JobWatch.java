@@ -27,7 +27,7 @@ final class JobWatch implements Flow.Subscription {
   private final Executor threads;
   private final AtomicLong demand = new AtomicLong();
 
-  /** The reads that are asked for. Whoever raises it from 0 makes them, so the signals never overlap. */
+  /** The reads that are asked for. The thread that raises it from 0 has them made, so the signals never overlap. */
   private final AtomicInteger due = new AtomicInteger(1);
 
   /** Completes once the subscription has ended. */

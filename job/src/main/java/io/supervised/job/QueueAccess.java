@@ -120,7 +120,7 @@ final class QueueAccess {
             || (!outbox.hasSent(reader.keyOf(job)) && reader.find(job).isEmpty()))) {
       throw Messages.full(name(), definition.capacity());
     } else if (route != Route.NOTHING) {
-      post(route, postings, laneOf(submission.placement()));
+      post(route, postings, chainOf(submission.placement()), laneOf(submission.placement()));
     }
   }
 
@@ -143,12 +143,26 @@ final class QueueAccess {
     } else if (route != Route.TRANSACTION) {
       outbox.awaitOwn(reader.keyOf(job));
     }
+    followCommitted(route, chainOf(submission.placement()));
     return posting(job, submission, terms);
   }
 
+  /** Keeps a job from passing those of its chain that are still in the outbox. A transaction gives it a place behind them instead. */
+  private void followCommitted(Route route, @Nullable String chain) {
+    if (chain != null && route != Route.TRANSACTION) {
+      var _ = outbox.awaitCommitted(chain);
+    }
+  }
+
+  /** Null unless the job keeps its place among those of its key. */
+  private @Nullable String chainOf(Placement placement) {
+    return definition.keepOrder() && !placement.key().equals(Request.Place.NO_KEY)
+        ? name() + " " + placement.key()
+        : null;
+  }
+
   private Posting posting(Subject job, Submission submission, Terms chosen) {
-    boolean chained =
-        definition.keepOrder() && !submission.placement().key().equals(Request.Place.NO_KEY);
+    boolean chained = chainOf(submission.placement()) != null;
     Terms terms = new Terms(chosen.existing(), chosen.lifetime(), chained, chosen.reported());
     if (terms.equals(Terms.PLAIN)) {
       return new Posting(job, submission);
@@ -163,9 +177,6 @@ final class QueueAccess {
 
   /** Only a queue that runs jobs one at a time shows their order. Others would lose throughput in a lane. */
   private @Nullable String laneOf(Placement placement) {
-    if (definition.keepOrder() && !placement.key().equals(Request.Place.NO_KEY)) {
-      return name() + " " + placement.key();
-    }
     return definition.isSerial()
         ? name() + " " + placement.priority() + " " + placement.key()
         : null;
@@ -179,6 +190,8 @@ final class QueueAccess {
         .toList();
     var _ = outbox.awaitCommitted(reader.keyOf(batch));
     Route route = route();
+    String chain = jobs.isEmpty() ? null : chainOf(jobs.getFirst().placement());
+    followCommitted(route, chain);
     Posting opening = new Posting(batch, new Opening(jobs.size()));
     Answer admitted = route == Route.NOTHING
         ? request(List.of(opening)).getFirst()
@@ -194,7 +207,7 @@ final class QueueAccess {
     }
 
     if (route != Route.NOTHING) {
-      post(route, Stream.concat(Stream.of(opening), members.stream()).toList(), null);
+      post(route, Stream.concat(Stream.of(opening), members.stream()).toList(), chain, null);
       return;
     }
     try {
@@ -227,7 +240,7 @@ final class QueueAccess {
       withdrawUncommitted(subject);
     }
     if (route != Route.NOTHING) {
-      post(route, postings, null);
+      post(route, postings, null, null);
     }
   }
 
@@ -274,12 +287,17 @@ final class QueueAccess {
     }
   }
 
-  private void post(Route route, List<Posting> postings, @Nullable String lane) {
+  private void post(
+      Route route, List<Posting> postings, @Nullable String chain, @Nullable String lane) {
     if (route == Route.TRANSACTION) {
       Map<String, byte[]> messages = new LinkedHashMap<>();
       postings.forEach(each ->
           messages.put(reader.keyOf(each.subject()), gateways.postings().encode(each.message())));
-      outbox.send(messages, lane);
+      if (chain == null) {
+        outbox.send(messages, lane);
+      } else {
+        outbox.sendInSequence(messages, chain);
+      }
     } else if (route == Route.ENTITY) {
       gateways.post(committingEntity().orElseThrow(), name(), postings);
     } else {

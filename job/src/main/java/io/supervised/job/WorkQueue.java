@@ -219,7 +219,7 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
 
   /**
    * {@return this queue with submissions that are cancelled unless they start in time} The failure of such a job says so. A job
-   * that has begun an attempt no longer expires.
+   * expires only before its first attempt.
    *
    * @param wait 1 ms to 100 years, from the time at which the job is due
    * @throws IllegalArgumentException if it is out of range

@@ -5,6 +5,7 @@ import static io.supervised.job.Shop.commit;
 import static io.supervised.job.Shop.committed;
 import static io.supervised.job.Shop.confirmations;
 import static io.supervised.job.Shop.delivery;
+import static io.supervised.job.Shop.prices;
 import static io.supervised.job.Shop.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,6 +30,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.AfterEach;
@@ -154,11 +156,7 @@ class OutboxFaultsTest {
   void no_request_of_another_node_overtakes_a_committed_one() throws Exception {
     Application first = shop.start();
     Application second = shop.start();
-    shop.refused = sql -> sql.startsWith(LIST)
-        || (sql.startsWith(READ)
-            && Thread.currentThread()
-                .getName()
-                .contains(first.supervisor().localNode().name() + "-outbox"));
+    holdUp(first);
     commit(() -> {
       confirmations(first).after(Duration.ofDays(1)).submit("cancelled", "cancelled");
       shop.order(first, "awaited");
@@ -173,6 +171,59 @@ class OutboxFaultsTest {
     assertThat(confirmations(second).job("cancelled").status()).isEqualTo(JobStatus.CANCELLED);
     assertThat(resultOf(confirmations(second).job("awaited"))).isEqualTo("confirmed awaited");
     assertThat(resultOf(delivery(second, "ordered"))).isEqualTo("parcel picked delivered");
+  }
+
+  /** Lets no handoff of a node succeed, and no sweep. */
+  private void holdUp(Application node) {
+    shop.refused = sql -> sql.startsWith(LIST)
+        || (sql.startsWith(READ)
+            && Thread.currentThread()
+                .getName()
+                .contains(node.supervisor().localNode().name() + "-outbox"));
+  }
+
+  @Test
+  @Tag("gate")
+  void the_jobs_of_a_key_keep_their_order_whichever_node_hands_them_over() throws Exception {
+    Application first = shop.start(Shop.PriceUpdate.class);
+    Application second = shop.start(Shop.PriceUpdate.class);
+    holdUp(first);
+
+    commit(() -> prices(first).submit("1", "1"));
+    shop.database.execute(
+        "UPDATE supervised_outbox SET id = '1' || SUBSTRING(id, 2)"); // a fast clock
+    commit(() -> prices(second).submit("2", "2"));
+    resultOf(prices(second).job("2"));
+    commit(() -> prices(first).submit("3", "3"));
+    resultOf(prices(second).submit("4", "4"));
+    commit(() -> {
+      prices(first).submit("5", "5");
+      prices(first).submit("withdrawn", "withdrawn").cancel();
+      prices(first).batch("list").submit(List.of("6", "7", "8"));
+      prices(first).submit("9", "9");
+    });
+    resultOf(prices(second).job("9"));
+
+    assertThat(shop.runs).map(Run::order).containsExactly("123456789".split(""));
+    shop.refused = sql -> false;
+    shop.awaitEmptyOutbox();
+  }
+
+  @Test
+  void a_key_that_is_held_up_delays_no_other_and_is_swept_in_its_order() throws Exception {
+    Application first = shop.start(Shop.PriceUpdate.class);
+    Application second = shop.start(Shop.PriceUpdate.class);
+    List<String> all = IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+    holdUp(first);
+    commit(() -> all.forEach(price -> prices(first).submit(price, price)));
+
+    resultOf(committed(() -> prices(second).forKey("coffee").submit("other", "other")));
+    assertThat(shop.runs.remove().order()).isEqualTo("other");
+    assertThat(shop.runs).isEmpty();
+
+    shop.refused = sql -> false;
+    await().atMost(SOON).until(() -> shop.runs.size() == all.size());
+    assertThat(shop.runs).map(Run::order).isEqualTo(all);
   }
 
   @Test

@@ -78,6 +78,15 @@ final class Shop implements AutoCloseable {
     }
   }
 
+  @JobQueue(keepOrder = true)
+  static class PriceUpdate implements JobHandler<String, String> {
+    @Override
+    public String run(String price, JobContext job) {
+      open.runs.add(new Run(price, true, ""));
+      return price;
+    }
+  }
+
   @SupervisedEntity(name = "delivery")
   public static class Delivery extends Workflow<@Nullable String, String> {
     static final Signal<String> SCAN = new Signal<>("scan", String.class);
@@ -144,6 +153,11 @@ final class Shop implements AutoCloseable {
 
   static WorkQueue<String, String> confirmations(Application node) {
     return node.get(Jobs.class).of(Confirmation.class);
+  }
+
+  /** Of a node that was started with {@link PriceUpdate}. All its jobs have one key. */
+  static WorkQueue<String, String> prices(Application node) {
+    return node.get(Jobs.class).of(PriceUpdate.class).forKey("tea");
   }
 
   static WorkflowRun<@Nullable String, String> delivery(Application node, String id) {

@@ -45,6 +45,20 @@ class StoredRequestsTest {
   }
 
   @Test
+  void a_stored_sequence_keeps_its_order() throws Exception {
+    try (TestDatabase database = new TestDatabase();
+        Shop shop = new Shop(database::connect)) {
+      Application node = shop.start(Shop.PriceUpdate.class);
+
+      database.execute(Files.readString(ROWS.resolveSibling("outbox-format-2.sql")));
+
+      shop.awaitEmptyOutbox();
+      assertThat(resultOf(Shop.prices(node).job("4"))).isEqualTo("4");
+      assertThat(shop.runs).map(Run::order).containsExactly("1", "2", "3", "4");
+    }
+  }
+
+  @Test
   void each_stored_request_takes_effect() throws Exception {
     try (TestDatabase database = new TestDatabase();
         Shop shop = new Shop(database::connect)) {

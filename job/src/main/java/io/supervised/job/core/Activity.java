@@ -5,7 +5,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** What a queue has done within the last hour, for the charts of operators. It is not stored, so each owner begins anew. */
+/** What a queue has done within the last hour, for the charts of operators. It is not stored, so a new owner has no earlier intervals. */
 public final class Activity {
 
   /** The length of an interval. */

@@ -3,6 +3,7 @@ package io.supervised.job.owner;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.AfterRestore;
+import io.supervised.ByReference;
 import io.supervised.ChildContext;
 import io.supervised.ClusterNode;
 import io.supervised.Creates;
@@ -143,10 +144,13 @@ public class QueueOwner implements Operable {
   }
 
   @Creates
+  @ByReference
   Reply exchangeOrCreate(Exchange exchange) {
     return exchange(exchange);
   }
 
+  /** Neither side changes an exchange or its reply, whose copies would take a fifth of a job's CPU time. */
+  @ByReference
   Reply exchange(Exchange exchange) {
     return turn((present, outside) -> {
       present.nudges.heardFrom(exchange.node());

@@ -23,6 +23,7 @@ import io.supervised.job.JobInfo;
 import io.supervised.job.JobQueue;
 import io.supervised.job.JobStatus;
 import io.supervised.job.Jobs;
+import io.supervised.job.QueueCatalog;
 import io.supervised.job.SubmitOutcome;
 import io.supervised.job.WorkQueue;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -149,12 +151,13 @@ public final class QueuedJobs implements Feature {
 
   @Override
   public void operate(Client client) {
-    switch (client.random().nextInt(9)) {
+    switch (client.random().nextInt(10)) {
       case 0 -> decline(client);
       case 1 -> cancel(client);
       case 2 -> cancelBatch(client);
       case 3 -> replace(client);
       case 4 -> refund(client);
+      case 5 -> intervene(client);
       default -> pay(client);
     }
   }
@@ -169,6 +172,10 @@ public final class QueuedJobs implements Feature {
         submit(payouts(bank), transfer);
       }
     });
+    awaitResult(client, submitted);
+  }
+
+  private static void awaitResult(Client client, Optional<Transfer> submitted) {
     if (submitted.isPresent()) {
       String result = client.ask(
           "awaits its job",
@@ -196,6 +203,20 @@ public final class QueuedJobs implements Feature {
     assertThat(moved.since())
         .as("the start of " + client.key())
         .isAfter(Instant.now().plus(Duration.ofDays(3)));
+  }
+
+  /** An operator changes a limit, and starts a job that is scheduled beyond the test. */
+  private static void intervene(Client client) {
+    String limit = client.pick(List.of("2", "5", "reset"));
+    awaitResult(client, client.transfer(Transfer.Kind.UNIT, (bank, transfer) -> {
+      submit(payouts(bank).after(Duration.ofDays(1)), transfer);
+      QueueCatalog queues = bank.bean(QueueCatalog.class);
+      queues.changeLimits("payout", Map.of("concurrency", limit));
+      queues
+          .item("supervised-job/payout/" + transfer.key())
+          .orElseThrow()
+          .performOperatorAction("start");
+    }));
   }
 
   private static void refund(Client client) {

@@ -180,7 +180,8 @@ final class Handoffs {
     Map<Object, List<Row>> destinations = new LinkedHashMap<>();
     for (String key : keys) {
       List<Row> rows = small.get(key);
-      if (rows == null) {
+      if (rows == null
+          || rows.stream().anyMatch(row -> OutboxMessage.isInSequence(row.content()))) {
         execute(() -> handOverAlone(key));
       } else if (rows.isEmpty()) {
         endPass(key, null);
@@ -209,11 +210,7 @@ final class Handoffs {
 
   private void handOverAlone(String key) {
     try {
-      Page page;
-      do {
-        page = table.read(key);
-        handOverEach(page.rows());
-      } while (page.hasMore());
+      handOverRows(key, null);
     } catch (Exception | Error failed) {
       endPass(key, failed);
       return;
@@ -221,11 +218,38 @@ final class Handoffs {
     endPass(key, null);
   }
 
-  private void handOverEach(List<Row> rows) throws Exception {
+  /** {@code last} is null for all rows, or the id of one whose turn in its sequence has come. */
+  private void handOverRows(String key, @Nullable String last) throws Exception {
+    Page page;
+    List<Row> rows;
+    do {
+      page = table.read(key);
+      rows = page.rows().stream()
+          .takeWhile(row -> last == null || row.id().compareTo(last) <= 0)
+          .toList();
+      handOverEach(rows, last != null);
+    } while (page.hasMore() && rows.size() == page.rows().size());
+  }
+
+  /** A message in a sequence is received only by way of its place, so that no node and no sweep lets it pass another. */
+  private void handOver(Row row, boolean hasTurn) throws Exception {
+    OutboxMessage message =
+        OutboxMessage.isInSequence(row.content()) ? OutboxMessage.decode(row.content()) : null;
+    if (message != null && row.subject().equals(message.sequence())) {
+      handOverRows(message.key(), row.id());
+    } else if (message != null && !hasTurn) {
+      handOverRows(requireNonNull(message.sequence()), row.id());
+      handOverRows(row.subject(), row.id()); // it remains if an operator has deleted its place
+    } else {
+      receiver.receive(List.of(row));
+    }
+  }
+
+  private void handOverEach(List<Row> rows, boolean haveTurn) throws Exception {
     int received = 0;
     try {
       for (Row row : rows) {
-        receiver.receive(List.of(row));
+        handOver(row, haveTurn);
         received++;
       }
     } finally {

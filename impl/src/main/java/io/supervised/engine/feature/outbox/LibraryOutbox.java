@@ -31,6 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record LibraryOutbox(String receiver, Host host, boolean joining) implements Outbox {
 
+  /** Where messages go among the others. */
+  private enum Place {
+    FIRST,
+    LAST,
+    IN_SEQUENCE
+  }
+
   /** The supervisor that the library uses. */
   public interface Host {
 
@@ -77,15 +84,20 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
 
   @Override
   public void send(Map<String, byte[]> messages, @Nullable String lane) {
-    send(messages, lane, false);
+    send(messages, lane, Place.LAST);
+  }
+
+  @Override
+  public void sendInSequence(Map<String, byte[]> messages, String sequence) {
+    send(messages, sequence, Place.IN_SEQUENCE);
   }
 
   @Override
   public void sendFirst(Map<String, byte[]> messages) {
-    send(messages, null, true);
+    send(messages, null, Place.FIRST);
   }
 
-  private void send(Map<String, byte[]> messages, @Nullable String lane, boolean ahead) {
+  private void send(Map<String, byte[]> messages, @Nullable String lane, Place place) {
     if (messages.isEmpty()) {
       return;
     }
@@ -99,12 +111,15 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
       throw new IllegalStateException(unusable);
     });
     List<String> context = host.callContext(first);
+    String laneKey = lane == null ? null : keyOf(lane);
+    String sequence = place == Place.IN_SEQUENCE ? laneKey : null;
     outbox.sender.send(
         transaction,
-        lane == null ? null : keyOf(lane),
-        ahead,
+        laneKey,
+        place == Place.FIRST,
         messages.entrySet().stream()
-            .map(each -> new OutboxMessage(receiver, each.getKey(), context, each.getValue()))
+            .map(each ->
+                new OutboxMessage(receiver, each.getKey(), context, each.getValue(), sequence))
             .toList());
     OutsideEffects.recordOperation();
   }
@@ -128,7 +143,7 @@ public record LibraryOutbox(String receiver, Host host, boolean joining) impleme
     String key = keyOf(subject);
     usable.ifPresent(outbox -> block(
         subject,
-        () -> outbox.table.has(key)
+        () -> outbox.table.lastId(key).isPresent()
             ? outbox.handoffs.request(key)
             : CompletableFuture.completedFuture(null)));
     return usable.isPresent();

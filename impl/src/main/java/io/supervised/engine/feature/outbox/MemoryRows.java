@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -27,8 +28,8 @@ final class MemoryRows implements OutboxRows {
   }
 
   @Override
-  public synchronized boolean has(String subject) {
-    return subjects.containsKey(subject);
+  public synchronized Optional<String> lastId(String subject) {
+    return read(subject).rows().stream().map(Row::id).max(Comparator.naturalOrder());
   }
 
   @Override

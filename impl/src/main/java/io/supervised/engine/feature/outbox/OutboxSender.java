@@ -56,12 +56,19 @@ final class OutboxSender {
     Sent sent = transaction.attachment(this, Sent::new);
     Map<String, Subject> begun = new LinkedHashMap<>();
     List<Row> rows = new ArrayList<>();
+    String sequence = messages.getFirst().sequence();
+    if (sequence != null) {
+      moveBehind(sequence, transaction, messages.getFirst().subject());
+    }
     for (OutboxMessage message : messages) {
-      String key = OutboxMessage.keyOf(message.receiver(), message.subject());
+      String key = message.key();
       Subject known = sent.subjects.get(key);
       long time = ahead && known != null ? known.firstTime() - 1 : nextTime();
       begun.put(key, new Subject(time, lane));
       rows.add(rowOf(key, time, message));
+      if (sequence != null) {
+        rows.add(placeOf(rows.getLast(), sequence, message));
+      }
     }
     if (table instanceof MemoryRows) {
       sent.unwritten.addAll(rows);
@@ -76,17 +83,42 @@ final class OutboxSender {
     try {
       enlisted = table.insert(rows);
     } catch (SQLException | RuntimeException failed) {
-      transaction.setRollbackOnly(); // a part of the rows may be written
-      String reason = SqlErrors.describe(failed);
-      // The driver's own exception can repeat the content of a row.
-      throw OutboxLog.LOG.notWritten(
-          subject,
-          reason,
-          new SQLException(reason, failed instanceof SQLException sql ? sql.getSQLState() : null));
+      throw notWritten(transaction, subject, failed);
     }
     if (!enlisted) {
       throw OutboxLog.LOG.notEnlisted(subject);
     }
+  }
+
+  private static IllegalStateException notWritten(
+      CallerTransaction transaction, String subject, Exception failed) {
+    transaction.setRollbackOnly(); // a part of the rows may be written
+    String reason = SqlErrors.describe(failed);
+    // The driver's own exception can repeat the content of a row.
+    return OutboxLog.LOG.notWritten(
+        subject,
+        reason,
+        new SQLException(reason, failed instanceof SQLException sql ? sql.getSQLState() : null));
+  }
+
+  /** Makes the next ids follow those of a sequence, because the clock of their sender may be ahead. */
+  private void moveBehind(String sequence, CallerTransaction transaction, String subject) {
+    try {
+      table
+          .lastId(sequence)
+          .map(id -> HexFormat.fromHexDigitsToLong(id, 0, id.indexOf('-')))
+          .ifPresent(time -> lastTime.accumulateAndGet(time, Math::max));
+    } catch (Exception failed) {
+      if (failed instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw notWritten(transaction, subject, failed);
+    }
+  }
+
+  private static Row placeOf(Row row, String sequence, OutboxMessage message) {
+    return new Row(
+        sequence, row.id(), row.node(), row.created(), message.placeholder().encode());
   }
 
   private long nextTime() {

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -100,10 +101,13 @@ final class OutboxTable implements OutboxRows {
   }
 
   @Override
-  public boolean has(String subject) throws Exception {
+  public Optional<String> lastId(String subject) throws Exception {
     return shortReads.autoCommitting(
         limit,
-        connection -> !select(connection, "id", List.of(subject), 1, _ -> true).isEmpty());
+        connection ->
+            select(connection, "id", List.of(subject), "id DESC", 1, row -> row.getString(1))
+                .stream()
+                .findAny());
   }
 
   @Override
@@ -111,7 +115,12 @@ final class OutboxTable implements OutboxRows {
     List<Row> rows = reading(() -> transactions.autoCommitting(
         limit,
         connection -> select(
-            connection, COLUMNS + "content", List.of(subject), PAGE_ROWS, OutboxTable::rowOf)));
+            connection,
+            COLUMNS + "content",
+            List.of(subject),
+            "id",
+            PAGE_ROWS,
+            OutboxTable::rowOf)));
     int kept = 0;
     for (long bytes = 0; kept < rows.size() && bytes < PAGE_BYTES; kept++) {
       bytes += rows.get(kept).content().length;
@@ -128,6 +137,7 @@ final class OutboxTable implements OutboxRows {
             COLUMNS + "CASE WHEN " + Dialect.of(connection).byteLength("content") + " <= "
                 + SMALL_BYTES + " THEN content END",
             subjects,
+            "id",
             SMALL_ROWS,
             OutboxTable::rowOf)));
     Map<String, List<Row>> small = new HashMap<>();
@@ -155,10 +165,15 @@ final class OutboxTable implements OutboxRows {
    * subquery for each subject leaves it no such plan.
    */
   private <T> List<T> select(
-      Connection connection, String columns, List<String> subjects, int rows, RowReader<T> reader)
+      Connection connection,
+      String columns,
+      List<String> subjects,
+      String order,
+      int rows,
+      RowReader<T> reader)
       throws SQLException {
     Dialect dialect = Dialect.of(connection);
-    String first = " ORDER BY id" + dialect.limit(rows);
+    String first = " ORDER BY " + order + dialect.limit(rows);
     List<T> found = new ArrayList<>();
     if (dialect == Dialect.POSTGRESQL) {
       PostgreSqlPlans.query(

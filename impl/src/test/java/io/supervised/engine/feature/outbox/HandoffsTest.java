@@ -121,6 +121,6 @@ class HandoffsTest implements Handoffs.Receiver {
     handoffs.close();
 
     assertThatThrownBy(pass::join).hasMessageContaining("SUPV08309");
-    assertThat(table.has("a1")).isTrue();
+    assertThat(table.lastId("a1")).contains("slow");
   }
 }

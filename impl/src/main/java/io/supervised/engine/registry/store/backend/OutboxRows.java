@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store.backend;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The messages that transactions have committed, until they are handed over. Only {@link #insert} joins a transaction. Thread-safe. */
 public interface OutboxRows {
@@ -38,7 +39,7 @@ public interface OutboxRows {
   boolean insert(List<Row> rows) throws SQLException;
 
   /**
-   * Keeps a connection for {@link #has} and the lookups of the store, or replaces it. A transaction that waits for such a read
+   * Keeps a connection for {@link #lastId} and the lookups of the store, or replaces it. A transaction that waits for such a read
    * has a connection itself, and many of them can hold the whole pool. Blocks while the pool has none.
    */
   default void reserveConnection() throws SQLException {}
@@ -46,8 +47,8 @@ public interface OutboxRows {
   /** Ends a {@link #reserveConnection}. */
   default void releaseConnection() throws SQLException {}
 
-  /** Whether a subject has committed rows. */
-  boolean has(String subject) throws Exception;
+  /** The greatest id among the committed rows of a subject; empty if it has none. */
+  Optional<String> lastId(String subject) throws Exception;
 
   /** Reads committed rows in the order of their ids. */
   Page read(String subject) throws Exception;
