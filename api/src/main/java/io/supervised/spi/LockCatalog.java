@@ -43,6 +43,15 @@ public interface LockCatalog {
   List<HeldLock> permits(SavedStates states);
 
   /**
+   * Lists the held permits of one semaphore.
+   *
+   * @param states those of the cluster
+   * @param name as the application knows it
+   * @return one for each permit
+   */
+  List<HeldLock> permits(SavedStates states, String name);
+
+  /**
    * Looks a lock up.
    *
    * @param states those of the cluster

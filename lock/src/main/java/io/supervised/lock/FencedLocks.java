@@ -1,7 +1,6 @@
 package io.supervised.lock;
 
 import io.supervised.Supervisor;
-import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Coordination;
 import io.supervised.spi.RequiredBeans;
 import jakarta.annotation.PreDestroy;
@@ -9,7 +8,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Cluster-wide locks by name, each with at most one {@link Hold} at a time. Names need not be declared. Thread-safe.
@@ -30,17 +28,13 @@ import java.util.concurrent.TimeUnit;
 @RequiredBeans({LockChild.class, SemaphoreChild.class, HeldLocks.class})
 public class FencedLocks {
 
-  private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
-  private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
-
   @Inject
   Supervisor supervisor;
 
-  private final PendingReleases pending = new PendingReleases();
-  private final LossWatches watches = new LossWatches();
+  private final Holds holds = new Holds(() -> supervisor, Integer.MAX_VALUE);
 
   /**
-   * Acquires a lock, waiting while it is held. Locks are neither reentrant nor fair: waiters poll, at least ten times per second.
+   * Acquires a lock, waiting while it is held. Locks are not reentrant. Waiters are served in the order in which their requests reach the lock.
    *
    * <p>If the code of a child calls this method, the hold ends with that instance at the latest, and the child is not passivated, expired
    * or moved for rebalancing meanwhile.
@@ -60,31 +54,12 @@ public class FencedLocks {
           "SUPV01431: tryLock needs a name and a time to wait, but got '" + name + "' and "
               + patience);
     }
-    LockRequest claim =
-        new LockRequest(supervisor.child(LockChild.class, LockChild.PREFIX + name), pending);
-    pending.retryNow(claim.child());
-    Optional<ChildActivation> activation = supervisor.currentActivation();
-    String owner = HoldRequest.ownerOf(activation);
-    long limit = Math.max(0, TimeUnit.NANOSECONDS.convert(patience)); // saturates
-    long begun = System.nanoTime();
-    for (long pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
-      long fence = Interruptible.call(() -> claim.acquire(owner));
-      if (fence > 0) {
-        Hold hold = new Hold(claim, fence, activation, new LossWatch(claim, supervisor, watches));
-        hold.tieToActivation();
-        return Optional.of(hold);
-      }
-      long left = limit - (System.nanoTime() - begun);
-      if (left <= 0) {
-        return Optional.empty();
-      }
-      TimeUnit.NANOSECONDS.sleep(Math.min(pause, left));
-    }
+    return holds.tryAcquire(
+        supervisor.child(LockChild.class, LockChild.PREFIX + name), 1, holds.caller(), patience);
   }
 
   @PreDestroy
   void stop() {
-    pending.close();
-    watches.close();
+    holds.close();
   }
 }

@@ -1,7 +1,7 @@
 package io.supervised.lock;
 
+import io.supervised.OverloadedException;
 import io.supervised.Supervisor;
-import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Coordination;
 import io.supervised.spi.RequiredBeans;
 import jakarta.annotation.PreDestroy;
@@ -9,7 +9,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Cluster-wide semaphores by name, each with a limited number of {@linkplain Hold holds} at a time. Names need not be declared, and are
@@ -37,14 +36,10 @@ public class FencedSemaphores {
   /** The greatest number of threads in the cluster that can wait for one semaphore. */
   public static final int MAX_WAITERS = 1_000;
 
-  /** A waiter repeats its request, because only a request frees the permits of a departed node. */
-  private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
-
   @Inject
   Supervisor supervisor;
 
-  private final PendingReleases pending = new PendingReleases();
-  private final LossWatches watches = new LossWatches();
+  private final Holds holds = new Holds(() -> supervisor, MAX_WAITERS);
 
   /**
    * Acquires one permit, waiting while none is free. Waiters are served in the order in which their requests reach the semaphore, and no
@@ -76,49 +71,20 @@ public class FencedSemaphores {
       throw new IllegalArgumentException("SUPV08950: tryAcquire needs a name, 1 to " + MAX_PERMITS
           + " permits and a time to wait, but got '" + name + "', " + permits + " and " + patience);
     }
-    Optional<ChildActivation> activation = supervisor.currentActivation();
-    PermitRequest claim = new PermitRequest(
-        supervisor.child(SemaphoreChild.class, SemaphoreChild.BEAN + "-" + name),
+    return holds.tryAcquire(
+        supervisor.child(SemaphoreChild.class, SemaphoreChild.PREFIX + name),
         permits,
-        HoldRequest.ownerOf(activation),
-        pending);
-    pending.retryNow(claim.child());
-    long fence = acquire(claim, Math.max(0, TimeUnit.NANOSECONDS.convert(patience))); // saturates
-    if (fence == 0) {
-      return Optional.empty();
-    }
-    Hold hold = new Hold(claim, fence, activation, new LossWatch(claim, supervisor, watches));
-    hold.tieToActivation();
-    return Optional.of(hold);
+        SemaphoreChild.shortened(holds.caller()),
+        patience);
   }
 
-  private static long acquire(PermitRequest claim, long limit) throws InterruptedException {
-    long begun = System.nanoTime();
-    long fence = Interruptible.call(() -> claim.acquire(limit > 0));
-    if (fence > 0 || limit == 0) {
-      return fence;
-    }
-    try {
-      while (true) {
-        long left = limit - (System.nanoTime() - begun);
-        if (left > 0) {
-          claim.awaitTurn(Math.min(REPEAT_NANOS, left));
-        }
-        boolean waits = System.nanoTime() - begun < limit;
-        fence = Interruptible.call(() -> claim.acquire(waits));
-        if (fence > 0 || !waits) {
-          return fence;
-        }
-      }
-    } catch (InterruptedException | RuntimeException | Error abandoned) {
-      claim.releaseInBackground();
-      throw abandoned;
-    }
+  static OverloadedException tooManyWaiters(String child) {
+    return new OverloadedException("SUPV08951: The semaphore '" + child + "' already has "
+        + MAX_WAITERS + " waiters. Try again later, or use a job queue for such a backlog");
   }
 
   @PreDestroy
   void stop() {
-    pending.close();
-    watches.close();
+    holds.close();
   }
 }

@@ -37,18 +37,25 @@ public class HeldLocks implements LockCatalog {
 
   @Override
   public List<HeldLock> permits(SavedStates states) {
-    List<ClusterNode> members = supervisor.nodes();
     return states.childrenOf(SemaphoreChild.class).stream()
-        .flatMap(child ->
-            states.read(SemaphoreChild.class, child, SemaphoreChild.View.class).stream()
-                .flatMap(state -> state.held().stream())
-                .filter(permit -> members.contains(permit.claim().node()))
-                .map(permit -> new HeldLock(
-                    child.substring(SemaphoreChild.BEAN.length() + 1),
-                    permit.fence(),
-                    permit.claim().node(),
-                    Optional.of(permit.claim().owner()),
-                    Optional.empty())))
+        .flatMap(child -> permits(states, child.substring(SemaphoreChild.PREFIX.length())).stream())
+        .toList();
+  }
+
+  @Override
+  public List<HeldLock> permits(SavedStates states, String name) {
+    List<ClusterNode> members = supervisor.nodes();
+    return states
+        .read(SemaphoreChild.class, SemaphoreChild.PREFIX + name, SemaphoreChild.View.class)
+        .stream()
+        .flatMap(state -> state.held().stream())
+        .filter(permit -> members.contains(permit.claim().node()))
+        .map(permit -> new HeldLock(
+            name,
+            permit.fence(),
+            permit.claim().node(),
+            Optional.of(permit.claim().owner()),
+            Optional.empty()))
         .toList();
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 @Coordination
 public final class Hold implements AutoCloseable {
 
-  private final HoldRequest<?> claim;
+  private final HoldRequest claim;
   private final long fence;
   private final Optional<ChildActivation> activation;
   private final LossWatch loss;
@@ -22,7 +22,7 @@ public final class Hold implements AutoCloseable {
   /** Tells the call that has taken the lock that it no longer has this effect. */
   private final Optional<Runnable> reversal;
 
-  Hold(HoldRequest<?> claim, long fence, Optional<ChildActivation> activation, LossWatch loss) {
+  Hold(HoldRequest claim, long fence, Optional<ChildActivation> activation, LossWatch loss) {
     this.claim = claim;
     this.fence = fence;
     this.activation = activation;

@@ -12,12 +12,16 @@ final class Interruptible {
     try {
       return call.getAsLong();
     } catch (SupervisedException failed) {
-      if (Thread.interrupted()) {
-        InterruptedException interrupted = new InterruptedException(failed.getMessage());
-        interrupted.initCause(failed);
-        throw interrupted;
-      }
+      throwIfInterrupted(failed);
       throw failed;
+    }
+  }
+
+  static void throwIfInterrupted(RuntimeException failed) throws InterruptedException {
+    if (Thread.interrupted()) {
+      InterruptedException interrupted = new InterruptedException(failed.getMessage());
+      interrupted.initCause(failed);
+      throw interrupted;
     }
   }
 }

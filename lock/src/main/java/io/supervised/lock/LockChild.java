@@ -1,20 +1,19 @@
 package io.supervised.lock;
 
-import io.supervised.ChildContext;
 import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Keep;
-import io.supervised.ReadOnly;
 import io.supervised.Supervised;
-import io.supervised.Supervisor;
+import io.supervised.lock.SemaphoreChild.Claim;
+import io.supervised.lock.SemaphoreChild.Permit;
 import io.supervised.spi.Coordination;
-import jakarta.annotation.PostConstruct;
-import jakarta.inject.Inject;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * <b>Internal:</b> the child that keeps the holder and the fence of one lock. Applications use {@link FencedLocks}. The names of its kept
+ * <b>Internal:</b> the child that keeps the holder of one lock. Applications use {@link FencedLocks}. The names of its kept
  * fields and the signatures of its methods are wire format: other versions rely on them.
  */
 @Coordination
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
     names = LockChild.PREFIX + ".+",
     passivateAfter = "PT10M",
     durability = Durability.EACH_CALL)
-public class LockChild {
+public class LockChild extends AdmittingChild {
 
   static final String BEAN = "fencedLock";
 
@@ -39,21 +38,12 @@ public class LockChild {
       @Nullable String owner,
       @Nullable Long sinceMillis) {}
 
-  @Inject
-  ChildContext self;
-
-  @Inject
-  Supervisor supervisor;
-
   /** Of the holder; null if the lock is free. */
   @Keep
   private @Nullable ClusterNode node;
 
   @Keep
   private @Nullable UUID holder;
-
-  @Keep
-  private long fence;
 
   /** The child or thread that holds the lock, for operators. */
   @Keep
@@ -64,37 +54,29 @@ public class LockChild {
   @Nullable
   Long sinceMillis;
 
-  /** A saved state overwrites this value. */
-  @PostConstruct
-  void skipDeletedFences() {
-    fence = Fences.initial();
-  }
-
-  /** Returns the fence of the hold, or 0 if another hold has the lock. A repeated call returns the same fence. */
+  /** For a node of format level 8. Returns the fence of the hold, or 0 if another hold has the lock. */
   long acquireFor(UUID asking, String askingOwner) {
-    if (!asking.equals(holder)) {
-      if (node != null && supervisor.nodes().contains(node)) {
-        return 0;
-      }
-      fence = Fences.after(fence, supervisor);
-      node = self.caller().orElseThrow().node();
-      holder = asking;
-      owner = askingOwner;
-      sinceMillis = System.currentTimeMillis();
-    }
-    return fence;
+    return acquireAlone(asking, 1, askingOwner, false);
   }
 
-  /** Null unless this hold has the lock. */
-  @ReadOnly
-  @Nullable
-  ClusterNode nodeOf(UUID hold) {
-    return hold.equals(holder) ? node : null;
+  @Override
+  List<Permit> permits() {
+    return holder == null || node == null
+        ? List.of()
+        : List.of(new Permit(new Claim(holder, node, 1, String.valueOf(owner), 0), fence));
   }
 
-  /** Frees the lock if this hold has it, and returns whether it did. */
-  boolean release(UUID held) {
-    if (!held.equals(holder)) {
+  @Override
+  void grant(Permit permit) {
+    node = permit.claim().node();
+    holder = permit.claim().id();
+    owner = permit.claim().owner();
+    sinceMillis = System.currentTimeMillis();
+  }
+
+  @Override
+  boolean revoke(Predicate<Claim> holders) {
+    if (permits().stream().map(Permit::claim).noneMatch(holders)) {
       return false;
     }
     node = null;

@@ -29,7 +29,7 @@ final class LossWatch {
     CLOSED
   }
 
-  private final HoldRequest<?> claim;
+  private final HoldRequest claim;
   private final Supervisor supervisor;
   private final LossWatches watches;
   private final AtomicReference<Status> status = new AtomicReference<>(Status.HELD);
@@ -40,7 +40,7 @@ final class LossWatch {
   private @Nullable CompletableFuture<?> wait;
   private long waitBegun;
 
-  LossWatch(HoldRequest<?> claim, Supervisor supervisor, LossWatches watches) {
+  LossWatch(HoldRequest claim, Supervisor supervisor, LossWatches watches) {
     this.claim = claim;
     this.supervisor = supervisor;
     this.watches = watches;

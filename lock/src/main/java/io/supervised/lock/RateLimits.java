@@ -2,6 +2,7 @@ package io.supervised.lock;
 
 import io.supervised.Child;
 import io.supervised.Supervisor;
+import io.supervised.lock.SharedValues.Use;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Coordination;
 import io.supervised.spi.RequiredBeans;
@@ -10,6 +11,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -39,8 +42,13 @@ public class RateLimits {
 
   private static final long MIN_STALE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private record Quota(String name, Rate rate) {}
+
   @Inject
   Supervisor supervisor;
+
+  /** Only one waiter of this node asks again at a time, or each permit would cost a call of every waiter. */
+  private final SharedValues<Quota, Lock> turns = new SharedValues<>();
 
   /**
    * Takes a permit if one is free, and otherwise says when to ask again. Refused callers get different times, spaced by
@@ -68,7 +76,7 @@ public class RateLimits {
    * @param name of the limit: 1 to 480 of the characters that the name of a child can have
    * @param rate the limit
    * @param patience how long to wait, without an upper bound; zero or less tries once
-   * @return true if the caller has a permit; false as soon as it is certain that none will be free in time
+   * @return true if the caller has a permit; false after the patience, or once the limit has answered that none will be free in time
    * @throws InterruptedException if the thread is interrupted on entry or while it waits
    * @throws io.supervised.NotExecutedException if the limit is unreachable, for example without quorum
    * @throws io.supervised.OutcomeUnknownException if the limit did not reply; the caller has no permit
@@ -83,16 +91,39 @@ public class RateLimits {
     long period = rate.period().toNanos();
     long allowed = Math.max(0, TimeUnit.NANOSECONDS.convert(patience)); // saturates
     long begun = System.nanoTime();
-    while (true) {
-      long untilFree = Interruptible.call(() ->
-          ask(period, () -> limit.call(child -> child.acquire(rate.permits(), period))));
-      long left = allowed - (System.nanoTime() - begun);
-      if (untilFree == 0 || untilFree > left) {
-        return untilFree == 0;
-      }
-      long jitter = ThreadLocalRandom.current().nextLong(period / 20);
-      TimeUnit.NANOSECONDS.sleep(Math.min(untilFree + jitter, left));
+    LongSupplier request =
+        () -> ask(period, () -> limit.call(child -> child.acquire(rate.permits(), period)));
+    LongSupplier left = () -> allowed - (System.nanoTime() - begun);
+    long untilFree = Interruptible.call(request);
+    if (untilFree == 0 || untilFree > left.getAsLong()) {
+      return untilFree == 0;
     }
+
+    long free = System.nanoTime() + untilFree;
+    try (Use<Lock> turn = turns.use(new Quota(name, rate), () -> new ReentrantLock(true))) {
+      if (!turn.value().tryLock(left.getAsLong(), TimeUnit.NANOSECONDS)) {
+        return false;
+      }
+      try {
+        return awaitPermit(request, free - System.nanoTime(), period, left);
+      } finally {
+        turn.value().unlock();
+      }
+    }
+  }
+
+  private static boolean awaitPermit(
+      LongSupplier request, long firstDelay, long period, LongSupplier left)
+      throws InterruptedException {
+    long untilFree = firstDelay;
+    do {
+      if (untilFree > 0) {
+        long jitter = ThreadLocalRandom.current().nextLong(period / 20);
+        TimeUnit.NANOSECONDS.sleep(Math.min(untilFree + jitter, left.getAsLong()));
+      }
+      untilFree = Interruptible.call(request);
+    } while (untilFree > 0 && untilFree <= left.getAsLong());
+    return untilFree == 0;
   }
 
   /** Asks once more if an outage has held a permit up, because it would be used together with the next period's. */

@@ -10,13 +10,15 @@ import io.supervised.junit.TestNode;
 import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -93,8 +95,11 @@ class FencedSemaphoresTest {
     TestNode host = cluster.start();
     Hold previous = acquire(node, 1, LONG).orElseThrow();
     node.supervisor().move(CHILD, host.name());
-    List<Waiter> waiters =
-        Stream.of(other, node, node, other).map(each -> lineUp(each)).toList();
+    // Each node has more waiters than the state keeps of it.
+    List<Waiter> waiters = "onnoooooooonnnnnnnnnnnnono"
+        .chars()
+        .mapToObj(each -> lineUp(each == 'o' ? other : node))
+        .toList();
 
     host.kill();
 
@@ -159,25 +164,82 @@ class FencedSemaphoresTest {
   }
 
   @Test
-  void invalid_arguments_and_too_many_waiters_are_refused(TestCluster cluster)
-      throws InterruptedException {
+  void invalid_arguments_are_refused(TestCluster cluster) {
     TestNode node = cluster.node(0);
     assertThatThrownBy(() -> acquire(node, 0, LONG)).hasMessageContaining("SUPV08950");
     assertThatThrownBy(() -> acquire(node, FencedSemaphores.MAX_PERMITS + 1, LONG))
         .hasMessageContaining("SUPV08950");
     assertThatThrownBy(() -> node.get(FencedSemaphores.class).tryAcquire("", 1, LONG))
         .hasMessageContaining("SUPV08950");
+  }
 
-    Hold only = acquire(node, 1, LONG).orElseThrow();
-    SemaphoreChild semaphore =
-        node.supervisor().child(SemaphoreChild.class, CHILD).proxy();
-    for (int waiter = 0; waiter < FencedSemaphores.MAX_WAITERS; waiter++) {
-      assertThat(semaphore.acquire(UUID.randomUUID(), 1, "o".repeat(2_000), true))
-          .isZero();
+  @Test
+  @Tag("gate")
+  void a_full_line_refuses_a_further_waiter_and_serves_all_others(TestCluster cluster)
+      throws Exception {
+    List<TestNode> nodes = List.of(cluster.node(0), cluster.start());
+    Hold only = acquire(nodes.getFirst(), 1, LONG).orElseThrow();
+
+    CompletionService<Long> ends = new ExecutorCompletionService<>(Thread::startVirtualThread);
+    for (int waiter = 0; waiter <= FencedSemaphores.MAX_WAITERS; waiter++) {
+      TestNode node = nodes.get(waiter % 2);
+      var _ = ends.submit(() -> {
+        try (Hold permit = acquire(node, 1, LONG.multipliedBy(3)).orElseThrow()) {
+          return permit.fence();
+        }
+      });
     }
-    assertThatThrownBy(() -> acquire(node, 1, LONG)).hasMessageContaining("SUPV08951");
-    assertThat(acquire(node, 1, Duration.ZERO)).isEmpty();
-    assertThat(only.isHeld()).isTrue();
+
+    assertThatThrownBy(ends.take()::get).hasMessageContaining("SUPV08951");
+    assertThat(acquire(nodes.getLast(), 1, Duration.ZERO)).isEmpty();
+
+    only.close();
+    Set<Long> fences = new HashSet<>();
+    for (int waiter = 0; waiter < FencedSemaphores.MAX_WAITERS; waiter++) {
+      fences.add(ends.take().get());
+    }
+    assertThat(fences).hasSize(FencedSemaphores.MAX_WAITERS);
+  }
+
+  @Test
+  void free_permits_go_to_all_waiters_of_a_node_at_once(TestCluster cluster)
+      throws InterruptedException {
+    TestNode other = cluster.start();
+    Hold exclusive = acquire(other, 1, LONG).orElseThrow();
+    cluster.node(0).supervisor().move(CHILD, cluster.node(0).name());
+    List<Future<Hold>> permits = Stream.generate(() -> {
+          FutureTask<Hold> permit =
+              new FutureTask<>(() -> acquire(cluster.node(0), 300, LONG).orElseThrow());
+          threads.add(Thread.startVirtualThread(permit));
+          return (Future<Hold>) permit;
+        })
+        .limit(300)
+        .toList();
+    await().atMost(LONG).until(() -> threads.stream().allMatch(FencedSemaphoresTest::hasPlace));
+
+    exclusive.close();
+
+    assertThat(permits).allSatisfy(permit -> assertThat(permit).succeedsWithin(LONG));
+    assertThat(acquire(other, 300, Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void the_waiters_of_a_terminated_semaphore_line_up_again(TestCluster cluster)
+      throws InterruptedException {
+    TestNode node = cluster.node(0);
+    Hold stuck = acquire(node, 1, LONG).orElseThrow();
+    Waiter first = lineUp(node);
+    Waiter second = lineUp(node);
+
+    node.supervisor().terminateChild(CHILD);
+
+    first.served().close();
+    assertThat(second.served().fence()).isGreaterThan(stuck.fence());
+  }
+
+  private static boolean hasPlace(Thread waiter) {
+    return Stream.of(waiter.getStackTrace())
+        .anyMatch(frame -> frame.getMethodName().equals("awaitTurn"));
   }
 
   /** Returns once the semaphore has given the waiter its place. */
@@ -186,10 +248,7 @@ class FencedSemaphoresTest {
     Thread thread = new Thread(permit);
     threads.add(thread);
     thread.start();
-    await()
-        .atMost(LONG)
-        .until(() -> Stream.of(thread.getStackTrace())
-            .anyMatch(frame -> frame.getMethodName().equals("awaitTurn")));
+    await().atMost(LONG).until(() -> hasPlace(thread));
     return new Waiter(thread, permit);
   }
 

@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.UnitOfWork;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
 import io.supervised.launcher.TimeFactor;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {FencedLocks.class, HoldLifecycleTest.Importer.class},
+    beans = {FencedLocks.class, HoldLifecycleTest.Importer.class, HoldLifecycleTest.Clerk.class},
     settings = {"supervised.defaults.restart=temporary", "supervised.defaults.max-restarts=0"})
 @Tag("proves:locks")
 class HoldLifecycleTest {
@@ -58,6 +60,17 @@ class HoldLifecycleTest {
     }
   }
 
+  @ApplicationScoped
+  public static class Clerk {
+    @Inject
+    FencedLocks locks;
+
+    @UnitOfWork
+    public void book() throws InterruptedException {
+      locks.tryLock("stock", LONG).orElseThrow().close();
+    }
+  }
+
   @BeforeEach
   void lookUp(TestCluster cluster) {
     locks = cluster.node(0).get(FencedLocks.class);
@@ -71,6 +84,14 @@ class HoldLifecycleTest {
     hold.close();
     assertThatThrownBy(() -> locks.tryLock("stock", LONG)).isInstanceOf(InterruptedException.class);
     assertThat(Thread.interrupted()).isFalse();
+    assertThat(locks.tryLock("stock", Duration.ZERO)).isPresent();
+  }
+
+  @Test
+  void a_unit_of_work_cannot_take_a_lock(TestCluster cluster) throws InterruptedException {
+    assertThatThrownBy(cluster.node(0).get(Clerk.class)::book)
+        .hasMessageContainingAll("fencedLock-stock", "unit of work");
+
     assertThat(locks.tryLock("stock", Duration.ZERO)).isPresent();
   }
 

@@ -1,15 +1,19 @@
 package io.supervised.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.ReleasedBackup;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,5 +59,34 @@ class StoredSemaphoresTest {
           .isGreaterThan(2);
     }
     assertThat(semaphores.tryAcquire("licences", 2, Duration.ZERO)).isEmpty();
+  }
+
+  /** Its sample had a holder and 20 waiters. */
+  @Test
+  void a_stored_line_has_only_its_first_waiters_and_holds_up_nobody(TestCluster cluster)
+      throws InterruptedException {
+    TestNode node = cluster.node(0);
+    ReleasedBackup backup = new ReleasedBackup(
+        node.get(ClusterSupervisor.class),
+        Path.of("src/test/resources/released/line-1"),
+        "semaphores");
+    FencedSemaphores semaphores = node.get(FencedSemaphores.class);
+    if (ReleasedBackup.isWriting()) {
+      assertThat(semaphores.tryAcquire("licences", 1, Duration.ZERO)).isPresent();
+      for (int waiter = 0; waiter < 20; waiter++) {
+        Thread.ofVirtual()
+            .name("waiter")
+            .start(new FutureTask<>(
+                () -> semaphores.tryAcquire("licences", 1, Duration.ofMinutes(1))));
+      }
+      await().until(() -> backup.command("state", CHILD).matches("(?s).*\"gaps\": ?\\[\\s*\\{.*"));
+      backup.write();
+      return;
+    }
+
+    backup.restore();
+
+    assertThat(backup.command("state", CHILD).split("thread waiter", -1)).hasSize(1 + 4);
+    assertThat(semaphores.tryAcquire("licences", 1, Duration.ZERO)).isPresent();
   }
 }

@@ -23,9 +23,7 @@ public record LockRoutes(Optional<LockCatalog> catalog, SavedStates states) {
         "/api/locks/{name}",
         request -> list(
             locks().find(states, request.required("name")).stream().toList(),
-            locks().permits(states).stream()
-                .filter(permit -> permit.name().equals(request.required("name")))
-                .toList()));
+            locks().permits(states, request.required("name"))));
     routes.post("/api/locks/{name}/release", this::release, "fence");
   }
 

@@ -20,7 +20,7 @@
  * <p>To follow a behaviour, read these classes in order:
  *
  * <ul>
- *   <li>Pause of a job: {@code admin.TimerRoutes}, {@code operator.TimerOperations}, {@code registrar.TimerPauseChange},
+ *   <li>Pause of a timer: {@code admin.TimerRoutes}, {@code operator.TimerOperations}, {@code registrar.TimerPauseChange},
  *       {@code bean.TimerPause}.
  *   <li>Backup (docs/internals/design/storage.md#backups): {@code backup.ClusterBackup}, {@code backup.ClusterCut},
  *       {@code operator.WriteRecorder}, {@code backup.ChildExporter}, {@code backup.RestoreRun},

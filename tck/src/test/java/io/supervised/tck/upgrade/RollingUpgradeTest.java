@@ -309,11 +309,12 @@ class RollingUpgradeTest {
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(answers(present, "owner fencedLock-stock-")).containsOnly("old", "new"));
-    allAnswer(present, "lock stock-", "held");
     String onOld = "stock-" + answers(present, "owner fencedLock-stock-").indexOf("old");
     assertThat(command(port, "locks")).contains("\"held\":20,", onOld);
     assertThat(command(port, "unlock", onOld)).contains("\"released\"", "\"node\":\"old\"");
     assertThat(command(port, "locks", onOld)).contains("\"held\":0");
+    assertThat(answers(present, "lock stock-")).containsOnlyOnce("2").containsOnly("2", "held");
+    assertThat(present.ask("unlock " + onOld)).isEqualTo("free");
     allAnswer(old, "unlock stock-", "free");
     allAnswer(present, "lock stock-", "2");
     allAnswer(old, "lock stock-", "held");
