@@ -37,7 +37,7 @@ record PassivationWiring(
     lifecycle.every(DueWakeup.INTERVAL, due::check);
 
     if (onDemand.unused().mayEnd()) {
-      lifecycle.everyBlocking(UnusedChildren.CHECK_INTERVAL, onDemand.unused()::endUnused);
+      lifecycle.everyBlocking(UnusedChildren.CHECK_INTERVAL, onDemand.unused()::check);
     }
     lifecycle.onJoin(() -> {
       if (registry.evicts()) {

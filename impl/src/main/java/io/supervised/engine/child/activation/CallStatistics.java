@@ -12,9 +12,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the call statistics of this node's children for the last minute. */
-record CallStatistics(Collection<LiveChild> children, NodeMetrics metrics, boolean counted) {
+record CallStatistics(Map<String, LiveChild> children, NodeMetrics metrics, boolean counted) {
 
   /** Reports the named children and that many of the busiest others. */
   CallReport report(Collection<String> named, int busiest) {
@@ -24,7 +25,7 @@ record CallStatistics(Collection<LiveChild> children, NodeMetrics metrics, boole
     metrics
         .methods(now)
         .forEach(method -> beans.merge(method.bean(), method.calls(), LatencyHistogram::plus));
-    for (LiveChild child : children) {
+    for (LiveChild child : busiest == 0 ? among(named).toList() : children.values()) {
       LatencyHistogram latencies = child.calls().latencies(now);
       if (latencies.calls() > 0) {
         called.put(child.plan().name(), latencies);
@@ -47,10 +48,12 @@ record CallStatistics(Collection<LiveChild> children, NodeMetrics metrics, boole
     return latencies;
   }
 
+  private Stream<LiveChild> among(Collection<String> named) {
+    return named.stream().flatMap(name -> Stream.ofNullable(children.get(name)));
+  }
+
   private Map<String, ChildWork> work(Collection<String> named) {
-    Set<String> wanted = new HashSet<>(named);
-    return children.stream()
-        .filter(child -> wanted.contains(child.plan().name()))
+    return among(named)
         .collect(Collectors.toMap(
             child -> child.plan().name(), child -> child.calls().work(), (one, next) -> next));
   }

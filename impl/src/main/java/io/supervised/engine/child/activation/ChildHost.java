@@ -252,7 +252,7 @@ public final class ChildHost {
    * @param busiest how many other children to report
    */
   public CallReport calls(Collection<String> named, int busiest) {
-    return new CallStatistics(children.values(), metrics, countsCalls).report(named, busiest);
+    return new CallStatistics(children, metrics, countsCalls).report(named, busiest);
   }
 
   /** The children whose calls have waited for earlier commits during a tenth of the last minute. */
@@ -350,6 +350,11 @@ public final class ChildHost {
     Set<String> names = new TreeSet<>();
     allRunning().map(child -> child.plan().name()).forEach(names::add);
     return names;
+  }
+
+  /** Includes those that start or stop, and takes constant time. */
+  public int countActivations() {
+    return children.size();
   }
 
   public long countRunning() {

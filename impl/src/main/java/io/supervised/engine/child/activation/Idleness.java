@@ -11,7 +11,7 @@ public record Idleness(LiveChild child, ChildHost host) {
 
   /** Whether it is running and has reached the idle limit of its bean. */
   public boolean isIdleTimeoutReached() {
-    // The ledger comes last, because it costs most, and all children are asked twice a second.
+    // The ledger comes last, because it costs most, and all children are asked periodically.
     return untilTimeout(unusedSince())
             .filter(left -> left.isNegative() || left.isZero())
             .isPresent()

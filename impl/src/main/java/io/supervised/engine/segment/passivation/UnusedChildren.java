@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,8 +30,11 @@ import java.util.stream.Stream;
 /** Passivates or ends the children that have been idle for too long, exceed their bean's limit, or lack memory. Thread-safe. */
 public final class UnusedChildren implements MemoryGuard.Relief {
 
-  /** The period of {@link #endUnused}. */
+  /** The period of {@link #check}. */
   public static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+  /** The search for idle children reads all, so this bounds its cost on a node at rest. */
+  private static final int CHILDREN_PER_CHECK = 10_000;
 
   /** Each early passivation has writes that compete with those of the calls. */
   private static final int MAX_LEAVING = 32 * Runtime.getRuntime().availableProcessors();
@@ -53,6 +57,9 @@ public final class UnusedChildren implements MemoryGuard.Relief {
 
   /** The weights of the children that are being passivated early. */
   private final Map<String, Long> leaving = new ConcurrentHashMap<>();
+
+  /** How many children the checks since the last search could have read. */
+  private final AtomicInteger allowance = new AtomicInteger();
 
   // guarded by this
   private Deque<Unused> candidates = new ArrayDeque<>();
@@ -82,10 +89,24 @@ public final class UnusedChildren implements MemoryGuard.Relief {
         .anyMatch(demand -> demand.idleTimeout().isPresent() || demand.isLimited());
   }
 
-  /** Ends children that have been idle for too long or exceed their bean's limit; to be called periodically. */
+  /** The periodic form of {@link #endUnused}. It looks for idle children less often the more are active. */
+  public void check() {
+    if (allowance.addAndGet(CHILDREN_PER_CHECK) >= host.countActivations()) {
+      allowance.set(0);
+      endUnused();
+    } else {
+      endSurplus();
+    }
+  }
+
+  /** Ends children that have been idle for too long or exceed their bean's limit. */
   public void endUnused() {
     host.idleChildren()
         .forEach(child -> endIf(child, each -> each.idleness().isIdleTimeoutReached(), () -> {}));
+    endSurplus();
+  }
+
+  private void endSurplus() {
     for (SupervisedBean bean : beans) {
       bean.policy()
           .onDemand()
