@@ -34,7 +34,9 @@ final class FeatureWiring {
         parts.children.stateCodec,
         parts.hosting.segments,
         parts.routing.registrars,
-        parts.hosting.lookup);
+        parts.hosting.lookup,
+        parts.lifecycle,
+        parts.formats);
 
     ClaimCluster claims = ClusterClaims.install(
         queries,

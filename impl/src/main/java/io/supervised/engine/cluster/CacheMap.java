@@ -216,6 +216,17 @@ public final class CacheMap implements ImportTarget {
   }
 
   @Override
+  public Optional<Copy> ownCopy(int segment) {
+    LocalizedCacheTopology topology = topologyOf(cache);
+    return own instanceof OwnEntries.Evicting evicting
+            && topology.isConnected()
+            && topology.isSegmentReadOwner(segment)
+            && cache.getStatus().allowInvocations()
+        ? evicting.container().segment(segment).map(Copy.class::cast)
+        : Optional.empty();
+  }
+
+  @Override
   public boolean mayContain(String key) {
     try {
       return !topologyOf(cache).isReadOwner(key) || getLocal(key) != null;

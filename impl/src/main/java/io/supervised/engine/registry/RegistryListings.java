@@ -126,6 +126,11 @@ public record RegistryListings(ChildRegistry registry) {
     requireNonNull(registry.map(), "not open").forEachIn(segment, action);
   }
 
+  /** As {@link ReplicatedMap#ownCopy}. */
+  public Optional<ReplicatedMap.Copy> ownCopy(int segment) {
+    return Optional.ofNullable(registry.map()).flatMap(map -> map.ownCopy(segment));
+  }
+
   /** The entries that the data grid has in a segment, without the states. */
   public SegmentListing list(int segment, boolean withEvicted) {
     ReplicatedMap replicated = registry.map();

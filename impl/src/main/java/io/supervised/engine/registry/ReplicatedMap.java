@@ -78,6 +78,27 @@ public interface ReplicatedMap {
   /** Whether this node evicts passivated children from the heap. All reads still find them, unless they ask otherwise. */
   boolean evicts();
 
+  /** The entries that this node has of one segment. */
+  interface Copy {
+    /** Reports each later change, once a read can see it. */
+    void follow(Follower follower);
+
+    void unfollow(Follower follower);
+  }
+
+  /** Learns of the changes of a {@link Copy}, on the thread of the writer. */
+  interface Follower {
+    void changed(String key);
+
+    /** Any key may have changed. */
+    void allChanged();
+  }
+
+  /** The copy of a segment from which this node reads at present; empty if it asks others, or {@link #evicts} nothing. */
+  default Optional<Copy> ownCopy(int segment) {
+    return Optional.empty();
+  }
+
   /** False if this node has a replica that lacks the key. Asks no other node. */
   boolean mayContain(String key);
 

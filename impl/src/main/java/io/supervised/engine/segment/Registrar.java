@@ -66,6 +66,13 @@ public interface Registrar {
   CompletionStage<SegmentMatches> select(Selection selection);
 
   /**
+   * As {@link #select}, for those of some segments that the same node holds. From format level 9.
+   *
+   * @param segments the bytes of a {@link java.util.BitSet}
+   */
+  CompletionStage<HolderMatches> selectHeld(Selection selection, byte[] segments);
+
+  /**
    * Takes, drops or lists claims on unique values, and replies once all members know. {@code ClaimRequest} encodes the
    * arguments and the reply.
    */
@@ -287,5 +294,19 @@ public interface Registrar {
     UNSETTLED,
     /** Nothing was done: a node lacks the memory for a new child. */
     OVERLOADED
+  }
+
+  /**
+   * The part of a query's result that several segments of one node have.
+   *
+   * @param segments those that it covers, as the bytes of a {@link java.util.BitSet}
+   * @param complete whether these are all wanted segments of that node
+   */
+  @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, never compared
+  record HolderMatches(SegmentMatches matches, byte[] segments, boolean complete) {
+
+    /** The caller must ask each segment. */
+    public static final HolderMatches NONE =
+        new HolderMatches(SegmentMatches.of(List.of(), 0), new byte[0], false);
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param reply done, unsettled, or a conflict with the reason why an entity cannot be read
  * @param first the first matches, up to the limit
- * @param count the number of all matches
+ * @param count the number of all matches; with a limit, it may stop at one more than that
  */
 public record SegmentMatches(Reply reply, List<Match> first, long count) {
   public static final SegmentMatches UNSETTLED = new SegmentMatches(Reply.UNSETTLED, List.of(), 0);

@@ -1,37 +1,43 @@
 package io.supervised.engine.feature.query;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.thread.Lazy;
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.Selection;
-import io.supervised.engine.feature.query.DecodedEntities.Decoded;
 import io.supervised.engine.feature.query.StoredEntities.Entity;
 import io.supervised.engine.jdbc.index.Selections;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
-import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.log.RegistryLog;
+import io.supervised.engine.segment.Registrar.HolderMatches;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentMatches;
+import io.supervised.engine.segment.hosting.HostedSegment;
 import io.supervised.engine.segment.hosting.SegmentAccess;
 import io.supervised.engine.segment.hosting.SegmentReader;
 import io.supervised.engine.segment.registrar.SegmentPart;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans the entities whose names hash to one segment, wherever they have moved. It remembers the values that it has
- * read while there is memory, and reuses them as long as the entry and the state have the same bytes. Thread-safe.
+ * Selects from the entities whose names hash to one segment, wherever they have moved. With a store, it reads the candidates of an
+ * index. Without one, it scans all, and reuses their values while there is memory and their bytes are the same. Thread-safe.
  */
 final class EntityScan implements SegmentPart.Queries {
   private final int segment;
@@ -39,17 +45,27 @@ final class EntityScan implements SegmentPart.Queries {
   private final SegmentAccess access;
   private final SegmentReader reader;
   private final StoredEntities stored;
+  private final GridEntities grid;
+  private final HolderIndexes indexes;
+  private final Supplier<Collection<HostedSegment>> held;
   private final Map<String, SoftReference<LastScan>> lastByPrefix =
       new HashMap<>(); // guarded by this
 
   private record LastScan(IndexSchema schema, DecodedEntities entities) {}
 
-  EntityScan(SegmentAccess access, ChildRegistry registry, StoredEntities stored) {
+  EntityScan(
+      SegmentAccess access,
+      GridEntities grid,
+      HolderIndexes indexes,
+      Supplier<Collection<HostedSegment>> held) {
+    this.held = held;
     this.access = access;
     this.segment = access.number();
-    this.registry = registry;
+    this.grid = grid;
+    this.indexes = indexes;
+    this.registry = grid.registry();
     this.reader = access.reader();
-    this.stored = stored;
+    this.stored = grid.stored();
   }
 
   /**
@@ -59,7 +75,7 @@ final class EntityScan implements SegmentPart.Queries {
   @Override
   public CompletionStage<SegmentMatches> select(Selection selection) {
     return access
-        .readCurrent(() -> scan(selection))
+        .readCurrent(() -> matchesAmong(candidates(selection), selection))
         .thenCompose(matches ->
             access.confirmWrites().thenApply(safe -> safe ? matches : SegmentMatches.UNSETTLED))
         .exceptionally(failure -> {
@@ -70,10 +86,23 @@ final class EntityScan implements SegmentPart.Queries {
         });
   }
 
-  private SegmentMatches scan(Selection selection) {
-    List<Entity> entities = reader.archiveOf(segment).isPresent()
+  @Override
+  public CompletionStage<HolderMatches> selectHeld(Selection selection, BitSet segments) {
+    return new HeldScan(selection, segments, held.get()).run(access);
+  }
+
+  SegmentAccess access() {
+    return access;
+  }
+
+  /** Blocks. */
+  List<Entity> candidates(Selection selection) {
+    return reader.archiveOf(segment).isPresent()
         ? withArchive(selection)
         : registry.guard().read(segment, () -> inGrid(selection));
+  }
+
+  SegmentMatches matchesAmong(List<Entity> entities, Selection selection) {
     TreeMap<Position, Entity> first = new TreeMap<>(Selections.comparator(selection));
     int limit = selection.window().limit();
     long count = 0;
@@ -110,20 +139,19 @@ final class EntityScan implements SegmentPart.Queries {
   }
 
   private List<Entity> inGrid(Selection selection) {
-    // first, or it could hide an entry that has been rewritten meanwhile
-    TombstoneHorizon horizon = reader.horizon(segment);
+    // It is read before the first entry, or it could hide one that has been rewritten meanwhile.
+    Supplier<TombstoneHorizon> horizon = new Lazy<>(() -> reader.horizon(segment))::get;
     List<Entity> entities = new ArrayList<>();
-    List<String> declined =
-        registry.evicts() ? scanEvicted(selection, entities) : scanHeap(selection, entities);
-    if (!horizon.equals(TombstoneHorizon.NONE)) {
-      entities.removeIf(entity -> horizon.hides(entity.entry()));
-    }
+    List<String> declined = registry.evicts()
+        ? readEvicted(selection, horizon, entities)
+        : scanHeap(selection, horizon.get(), entities);
     declined.forEach(name -> add(current(selection, name), entities));
     return entities;
   }
 
-  /** Adds the entities, and returns the names that {@link #decode} has declined. */
-  private synchronized List<String> scanHeap(Selection selection, List<Entity> entities) {
+  /** Adds the entities, and returns the names that {@link #current} must find. */
+  private synchronized List<String> scanHeap(
+      Selection selection, TombstoneHorizon horizon, List<Entity> entities) {
     LastScan last = Optional.ofNullable(lastByPrefix.get(selection.prefix()))
         .map(SoftReference::get)
         .filter(scan -> scan.schema().equals(selection.schema()))
@@ -131,39 +159,58 @@ final class EntityScan implements SegmentPart.Queries {
     List<String> declined = last.entities()
         .scan(
             action -> registry.listings().forEachFrameIn(segment, action),
-            (name, entry, state) -> decode(selection, name, entry, state),
+            (name, entry, state) -> grid.decode(selection, name, entry, state),
             entities::add);
     lastByPrefix.put(selection.prefix(), new SoftReference<>(last));
+    if (!horizon.equals(TombstoneHorizon.NONE)) {
+      entities.removeIf(entity -> horizon.hides(entity.entry()));
+    }
     return declined;
   }
 
   /**
-   * Remembers nothing, because the evicted states would return to the heap. Returns the names that {@link #decode} has
-   * declined.
+   * As {@link #scanHeap}, but it remembers nothing, because the evicted states would return to the heap. With an index, it stops
+   * after one match more than the limit, which tells the caller that there are more.
    */
-  private List<String> scanEvicted(Selection selection, List<Entity> entities) {
+  private List<String> readEvicted(
+      Selection selection, Supplier<TombstoneHorizon> horizon, List<Entity> entities) {
     List<String> declined = new ArrayList<>();
-    registry.listings().list(segment, true).entries().forEach((name, entry) -> {
-      if (name.startsWith(selection.prefix())) {
-        byte[] state =
-            registry.readFrame(RegistryKey.stateOf(name), Consistency.AVAILABLE).orElse(null);
-        decode(selection, name, entry, state)
-            .ifPresentOrElse(decoded -> add(decoded.entity(), entities), () -> declined.add(name));
-      }
-    });
-    return declined;
-  }
+    int limit = selection.window().limit();
+    TreeSet<Position> first = new TreeSet<>(Selections.comparator(selection));
+    Consumer<String> read = name -> {
+      TombstoneHorizon purged = horizon.get();
+      grid.read(selection, name)
+          .get()
+          .ifPresentOrElse(
+              decoded -> {
+                Entity entity = decoded.entity();
+                Position position = entity == null || purged.hides(entity.entry())
+                    ? null
+                    : stored.locate(selection, entity);
+                if (position != null) {
+                  add(entity, entities);
+                  if (limit > 0 && first.add(position) && first.size() > limit + 1) {
+                    first.pollLast();
+                  }
+                }
+              },
+              () -> declined.add(name));
+    };
 
-  /** Empty if the entity may be in another segment, so that {@link #current} must find it. */
-  private Optional<Decoded> decode(
-      Selection selection, String name, byte[] frame, byte @Nullable [] state) {
-    ChildEntry entry = EntryCodec.readOrUnreadable(name, frame);
-    if (entry.isElsewhere() || (state == null && entry.storedSpec().isPresent())) {
-      return Optional.empty();
-    }
-    Optional<ChildEntry> saved = Optional.ofNullable(state)
-        .map(bytes -> EntryCodec.readOrUnreadable(RegistryKey.stateOf(name), bytes));
-    return Optional.of(new Decoded(stored.read(selection, name, entry, saved)));
+    indexes
+        .of(segment, selection)
+        .flatMap(index -> index.select(selection, (name, position) -> {
+          // An entity that has changed since the index has read it may be at another position.
+          boolean wanted =
+              first.size() <= limit || Selections.compare(selection, position, first.last()) < 0;
+          if (wanted) {
+            read.accept(name);
+          }
+          return wanted;
+        }))
+        .orElseGet(() -> grid.namesIn(segment, selection.prefix()))
+        .forEach(read);
+    return declined;
   }
 
   private static void add(@Nullable Entity entity, List<Entity> entities) {

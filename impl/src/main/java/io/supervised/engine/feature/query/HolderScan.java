@@ -12,6 +12,8 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.index.Selection.Window;
 import io.supervised.engine.jdbc.index.QueryLog;
 import io.supervised.engine.jdbc.index.Selections;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.HolderMatches;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentMatches;
@@ -19,18 +21,21 @@ import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the holders of all segments for their part of a result, several at a time. Once it has enough matches, it asks
- * the remaining segments only for better ones. Used for one query.
+ * Asks the holders of all segments for their part of a result: node by node while that is quick, and otherwise several segments
+ * at a time. Once it has enough matches, it asks the remaining segments only for better ones. Used for one query.
  */
 final class HolderScan {
   private static final int CONCURRENT_SEGMENTS = 16;
@@ -41,10 +46,9 @@ final class HolderScan {
   private final Selection selection;
   private final @Nullable Aggregate aggregate;
   private final RegistrarClient registrars;
-  private final TreeMap<Position, Match> first;
+  private final FirstMatches first;
   private final Deque<Request> asked = new ArrayDeque<>();
   private long end;
-  private long count;
 
   /** Begins at one for a page, because each segment that is asked before the first reply may send a whole page. */
   private int concurrency;
@@ -55,22 +59,28 @@ final class HolderScan {
     this.selection = selection;
     this.aggregate = aggregate;
     this.registrars = registrars;
-    this.first = new TreeMap<>(Selections.comparator(selection));
+    this.first = new FirstMatches(selection);
     this.concurrency = selection.window().limit() == 0 ? CONCURRENT_SEGMENTS : 1;
   }
 
-  /** Blocks, at most until the deadline. */
-  SegmentMatches run(int segments, Duration deadline) {
+  /** Blocks, at most until the deadline. {@code byNode} tells whether a holder can answer for several segments. */
+  SegmentMatches run(int segments, Duration deadline, boolean byNode) {
     end = System.nanoTime() + CallOptions.nanos(deadline);
+    BitSet left = new BitSet();
+    left.set(0, segments);
     try {
-      for (int segment = 0; segment < segments || !asked.isEmpty(); ) {
-        if (segment < segments && asked.size() < concurrency) {
-          ask(segment++, Selections.within(selection, nextWindow()));
+      if (byNode && aggregate == null) {
+        askNodes(left);
+      }
+      for (int segment = left.nextSetBit(0); segment >= 0 || !asked.isEmpty(); ) {
+        if (segment >= 0 && asked.size() < concurrency) {
+          ask(segment, nextPart());
+          segment = left.nextSetBit(segment + 1);
         } else {
           await(asked.remove());
         }
       }
-      return SegmentMatches.of(List.copyOf(first.values()), count);
+      return first.result();
     } catch (InterruptedException | ExecutionException | TimeoutException failed) {
       if (failed instanceof InterruptedException) {
         Thread.currentThread().interrupt();
@@ -82,24 +92,45 @@ final class HolderScan {
     }
   }
 
-  private Window nextWindow() {
-    Window window = aggregate == null
-        ? selection.window()
-        : new Window(null, null, Threshold.SCAN_PORTION.or(PORTION));
-    return first.isEmpty() || first.size() < window.limit()
-        ? window
-        : new Window(window.after(), first.lastKey(), window.limit());
+  /** Clears the segments that have answered. */
+  private void askNodes(BitSet left)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    for (boolean quick = true; quick && !left.isEmpty(); ) {
+      int segment = left.nextSetBit(0);
+      Selection part = first.next();
+      byte[] wanted = left.toByteArray();
+      HolderMatches held = Waits.get(
+          send(segment, registrar -> registrar.selectHeld(part, wanted), _ -> false),
+          end - System.nanoTime(),
+          TimeUnit.NANOSECONDS);
+      first.add(held.matches());
+      left.andNot(BitSet.valueOf(held.segments()));
+      quick = held.complete() && !left.get(segment);
+    }
+  }
+
+  private Selection nextPart() {
+    return aggregate == null
+        ? first.next()
+        : Selections.within(selection, new Window(null, null, Threshold.SCAN_PORTION.or(PORTION)));
   }
 
   private void ask(int segment, Selection part) {
-    Future<SegmentMatches> reply = registrars
+    asked.add(new Request(
+        segment,
+        part,
+        send(
+            segment,
+            registrar -> registrar.select(part),
+            matches -> matches.reply().isUnsettled())));
+  }
+
+  private <R> Future<R> send(
+      int segment, Function<Registrar, CompletionStage<R>> request, Predicate<R> isUnsettled) {
+    return registrars
         .within(Duration.ofNanos(end - System.nanoTime()))
         .send(new RegistrarCommand<>(
-            "The query of segment " + segment,
-            RegistrarNames.of(segment),
-            registrar -> registrar.select(part),
-            matches -> matches.reply().isUnsettled()));
-    asked.add(new Request(segment, part, reply));
+            "The query of segment " + segment, RegistrarNames.of(segment), request, isUnsettled));
   }
 
   private void await(Request request)
@@ -139,12 +170,8 @@ final class HolderScan {
       }
       return;
     }
-    count += matches.count();
     concurrency =
         found.isEmpty() ? CONCURRENT_SEGMENTS : Math.min(concurrency + 1, CONCURRENT_SEGMENTS);
-    found.forEach(match -> first.put(match.position(), match));
-    while (first.size() > selection.window().limit()) {
-      first.pollLastEntry();
-    }
+    first.add(matches);
   }
 }

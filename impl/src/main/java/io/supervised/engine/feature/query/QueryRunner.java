@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.query;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.jdbc.query.IndexTable;
 import io.supervised.engine.node.options.Configuration;
@@ -19,7 +20,11 @@ public record QueryRunner(
     Configuration configuration,
     SegmentHost segments,
     RegistrarClient registrars,
-    RegistryLookup registry) {
+    RegistryLookup registry,
+    FormatGate formats) {
+
+  /** The first format level whose holders answer for several segments at once. */
+  private static final int HELD_LEVEL = 9;
 
   /** Blocks. */
   public SegmentMatches run(
@@ -34,6 +39,9 @@ public record QueryRunner(
       return TableScan.run(table.get(), selection, aggregate, this, limit);
     }
     return new HolderScan(selection, aggregate, registrars)
-        .run(configuration.cluster().segments(), limit);
+        .run(
+            configuration.cluster().segments(),
+            limit,
+            formats.allows(HELD_LEVEL) && registry.registry().archive().isEmpty());
   }
 }

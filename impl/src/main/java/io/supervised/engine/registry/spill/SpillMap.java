@@ -2,6 +2,8 @@ package io.supervised.engine.registry.spill;
 
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.ReplicatedMap.Follower;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.SetView;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. An iterator holds one page in the heap, and returns each key that exists throughout exactly once.
  */
-public final class SpillMap extends AbstractMap<String, byte[]> {
+public final class SpillMap extends AbstractMap<String, byte[]> implements ReplicatedMap.Copy {
 
   /** The number of groups into which {@link #bucket} divides the keys. */
   static final int BUCKETS = 1 << 16;
@@ -52,6 +55,7 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
 
   private SpillTable states;
   private long allowance;
+  private List<Follower> followers = List.of();
 
   /**
    * Creates an empty map.
@@ -105,6 +109,7 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
       other.states = new SpillTable(file);
       other.resident.clear();
     }
+    followers.forEach(Follower::allChanged);
   }
 
   /** Moves the entries of some {@linkplain #bucket buckets} to another map, and reads no others. */
@@ -152,6 +157,22 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     return previous;
   }
 
+  @Override
+  public synchronized void follow(Follower follower) {
+    followers = Stream.concat(followers.stream(), Stream.of(follower)).toList();
+  }
+
+  @Override
+  public synchronized void unfollow(Follower follower) {
+    followers = followers.stream().filter(other -> !other.equals(follower)).toList();
+  }
+
+  private void changed(String key) {
+    for (Follower follower : followers) {
+      follower.changed(key);
+    }
+  }
+
   synchronized void set(String key, byte[] value, boolean evict) {
     if (evict && spill(key, value)) {
       resident.remove(key);
@@ -159,6 +180,7 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
       table(key).remove(hash(key), key, any -> true);
       resident.put(key, value);
     }
+    changed(key);
   }
 
   private boolean spill(String key, byte[] value) {
@@ -188,15 +210,17 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
 
   private synchronized byte @Nullable [] removeIf(String key, Predicate<byte[]> test) {
     byte[] value = resident.get(key);
-    if (value == null) {
-      return table(key).remove(hash(key), key, test);
-    }
-    return test.test(value) ? resident.remove(key) : null;
+    byte[] removed = value == null
+        ? table(key).remove(hash(key), key, test)
+        : test.test(value) ? resident.remove(key) : null;
+    changed(key);
+    return removed;
   }
 
   /** Also frees the space in the file. */
   @Override
   public synchronized void clear() {
+    followers.forEach(Follower::allChanged);
     resident.clear();
     children.release();
     states.release();

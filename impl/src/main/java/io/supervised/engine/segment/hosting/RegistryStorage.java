@@ -376,7 +376,8 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
    * A data grid that is split or merging may answer from a stale replica, and an evicted child would then seem not to
    * exist.
    */
-  private <T> T current(Supplier<T> read) {
+  @Override
+  public <T> T current(Supplier<T> read) {
     GridView before = registry.view();
     checkUnchanged(before);
     T result = read.get();

@@ -15,6 +15,9 @@ public interface SegmentAccess {
    */
   <T> CompletionStage<T> readCurrent(Supplier<T> read);
 
+  /** Runs a blocking read on this thread, which must not be that of the segments, and throws if the replica may be stale. */
+  <T> T current(Supplier<T> read);
+
   /** Completes with whether the states in flight have reached all members, and this node still holds the segment. */
   CompletionStage<Boolean> confirmWrites();
 }

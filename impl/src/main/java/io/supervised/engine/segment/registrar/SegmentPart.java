@@ -2,8 +2,10 @@ package io.supervised.engine.segment.registrar;
 
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.HolderMatches;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.SegmentSupervisor;
+import java.util.BitSet;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -12,9 +14,11 @@ import java.util.concurrent.CompletionStage;
  */
 public interface SegmentPart {
 
-  /** Answers {@link Registrar#select}. */
+  /** Answers {@link Registrar#select} and {@link Registrar#selectHeld}. */
   interface Queries extends SegmentPart {
     CompletionStage<SegmentMatches> select(Selection selection);
+
+    CompletionStage<HolderMatches> selectHeld(Selection selection, BitSet segments);
   }
 
   /** Answers {@link Registrar#claim}. */

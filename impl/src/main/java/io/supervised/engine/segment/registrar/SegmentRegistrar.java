@@ -21,6 +21,7 @@ import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Existence;
 import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.HolderMatches;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
@@ -35,6 +36,7 @@ import io.supervised.engine.segment.entity.DeferredTermination;
 import io.supervised.engine.segment.entity.SegmentPassivation;
 import io.supervised.engine.segment.entity.VisibleState;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -333,6 +335,15 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return segment.mayDecide()
         ? segment.context().storage().part(SegmentPart.Queries.class).select(selection)
         : CompletableFuture.completedStage(SegmentMatches.UNSETTLED);
+  }
+
+  @Override
+  public CompletionStage<HolderMatches> selectHeld(Selection selection, byte[] segments) {
+    return segment
+        .context()
+        .storage()
+        .part(SegmentPart.Queries.class)
+        .selectHeld(selection, BitSet.valueOf(segments));
   }
 
   @Override
