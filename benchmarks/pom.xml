@@ -22,6 +22,9 @@
     <processes>false</processes>
     <concurrent>4</concurrent>
     <pause>0</pause>
+    <!-- of the sweep: its scenarios and set-ups, by default all -->
+    <sweep />
+    <benchmark.compilers>-XX:+TieredCompilation</benchmark.compilers>
   </properties>
 
   <dependencies>
@@ -32,6 +35,27 @@
     <dependency>
       <groupId>io.supervised</groupId>
       <artifactId>supervised-launcher</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-job</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-lock</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-workflow</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
@@ -107,6 +131,8 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
+                    <argument>${benchmark.compilers}</argument>
+                    <argument>-Dsweep=${sweep}</argument>
                     <argument>-cp</argument>
                     <classpath />
                     <argument>-Dprocesses=${processes}</argument>

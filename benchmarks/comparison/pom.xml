@@ -90,6 +90,11 @@
         <artifactId>jackson-dataformat-cbor</artifactId>
         <version>${jackson.version}</version>
       </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.module</groupId>
+        <artifactId>jackson-module-scala_2.13</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
       <!-- most peers bring a version of their own -->
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -141,17 +146,9 @@
       <version>${hazelcast.version}</version>
     </dependency>
     <dependency>
-      <groupId>io.supervised</groupId>
-      <artifactId>supervised-workflow</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.dbos</groupId>
       <artifactId>transact</artifactId>
       <version>${dbos.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.supervised</groupId>
-      <artifactId>supervised-job</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jboss.narayana.jta</groupId>
@@ -219,15 +216,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
     </dependency>
   </dependencies>
 

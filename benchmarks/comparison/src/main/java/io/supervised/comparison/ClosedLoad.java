@@ -1,9 +1,12 @@
 package io.supervised.comparison;
 
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -43,6 +46,23 @@ record ClosedLoad(Runnable operation, Executor threads) {
         new Period(latencies, first.nanos + second.nanos).perSecond(),
         latencies[(int) (latencies.length * 0.99)] / 1e3,
         second.perSecond() / first.perSecond());
+  }
+
+  /** Returns the p99 latency in microseconds at a fixed rate. It counts from the time at which an operation was due. */
+  double latencyAt(int perSecond, int seconds) {
+    long begun = System.nanoTime();
+    long[] latencies = new long[perSecond * seconds];
+    AtomicInteger next = new AtomicInteger();
+    Runnable paced = () -> {
+      int number = next.getAndIncrement();
+      long due = begun + TimeUnit.SECONDS.toNanos(number) / perSecond;
+      LockSupport.parkNanos(due - System.nanoTime());
+      operation.run();
+      latencies[number] = System.nanoTime() - due;
+    };
+    var _ = new ClosedLoad(paced, threads).repeat(latencies.length);
+    Arrays.sort(latencies);
+    return latencies[(int) (latencies.length * 0.99)] / 1e3;
   }
 
   private Period runFor(long nanos) {

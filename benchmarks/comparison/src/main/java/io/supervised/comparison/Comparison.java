@@ -9,6 +9,7 @@ import io.supervised.comparison.row.ColdStarts;
 import io.supervised.comparison.row.Crashes;
 import io.supervised.comparison.row.Deployment;
 import io.supervised.comparison.row.Events;
+import io.supervised.comparison.row.Holds;
 import io.supervised.comparison.row.Idleness;
 import io.supervised.comparison.row.IndexedCalls;
 import io.supervised.comparison.row.LifeCounts;
@@ -53,6 +54,12 @@ public final class Comparison {
           "one-node-ycsb-a",
           inProduction(Workload.Work.YCSB, 1, DATABASE, Product.PEKKO, Product.JDBC),
           600_000),
+      YcsbOperations.ofA(
+          "default-ycsb-a",
+          new Deployment(
+              1, new Workload(Workload.Work.YCSB, true, "", Workload.Setup.DEFAULT), List.of()),
+          600_000),
+      new Holds("holds", inProduction(Workload.Work.HOLD, 1, DATABASE, Product.JDBC)),
       new NewNodes("new-node-ycsb-a", inMemory(Workload.Work.YCSB, Product.HAZELCAST)),
       new Calls(),
       new WorkloadCalls(

@@ -60,6 +60,11 @@ interface Contender {
     throw new UnsupportedOperationException("no jobs");
   }
 
+  /** Waits for one of the permits of a semaphore, or with 1 for a lock, and releases it at once. */
+  default void hold(int permits) {
+    throw new UnsupportedOperationException("no locks");
+  }
+
   /** The period of the poll for which a new job waits; zero if a submission starts it. */
   default Duration pollingInterval() {
     return Duration.ZERO;

@@ -13,6 +13,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
 
 /** A row for each counter; a call is SELECT FOR UPDATE, UPDATE and COMMIT. An order is read and written as 1 kB, without serializing it. */
@@ -87,6 +89,22 @@ final class JdbcContender extends PooledContender {
     long paid = addNow(number, 1);
     execute("DELETE FROM counter WHERE id = ?", number);
     return paid;
+  }
+
+  /** A semaphore is one of several advisory locks. They have no fence, and write nothing. */
+  @Override
+  public void hold(int permits) {
+    int key = ThreadLocalRandom.current().nextInt(permits);
+    try (Connection connection = database.getConnection();
+        PreparedStatement lock = connection.prepareStatement("SELECT pg_advisory_lock(?)");
+        PreparedStatement unlock = connection.prepareStatement("SELECT pg_advisory_unlock(?)")) {
+      for (PreparedStatement statement : List.of(lock, unlock)) {
+        statement.setLong(1, key);
+        statement.execute();
+      }
+    } catch (SQLException failed) {
+      throw new CompletionException(failed);
+    }
   }
 
   private void execute(String sql, Object... values) throws SQLException {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeMain {
 
   private static final int COLLECTIONS = 4;
+  private static final int PACED_SECONDS = 5;
   private static final long BETWEEN_COLLECTIONS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final Contender contender;
@@ -120,6 +121,8 @@ final class NodeMain {
       case "repeat" -> closedLoad(question).repeat(Long.parseLong(question[1]));
       case "measure" ->
         closedLoad(question).measure(Integer.parseInt(question[1])).text();
+      case "latency-at" ->
+        closedLoad(question).latencyAt(Integer.parseInt(question[1]), PACED_SECONDS);
       case "submit-up-to" -> submitter.submitUpTo(Long.parseLong(question[1]));
       case "polling-interval" -> contender.pollingInterval();
       case "empty-jobs" -> JobLog.emptyJobs();
@@ -153,6 +156,7 @@ final class NodeMain {
     Runnable operation = switch (question[2]) {
       case "ycsb" -> requireNonNull(ycsb).transaction(Double.parseDouble(question[3]));
       case "life" -> this::live;
+      case "hold" -> () -> contender.hold(Integer.parseInt(question[3]));
       case "transfer" -> () -> teller.transferAmong(Integer.parseInt(question[3]));
       case "workflow" -> () -> addNow(Integer.parseInt(question[3]));
       default -> throw new IllegalArgumentException(question[2]);

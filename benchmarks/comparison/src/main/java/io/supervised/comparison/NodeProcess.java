@@ -31,6 +31,7 @@ public final class NodeProcess {
             workload.options(),
             product.isSupervised() ? List.of() : PEER_OPTIONS,
             "-Dsubmitters=" + QueuedJobs.submitters(workload.work()),
+            "-Dnode=" + number,
             "-Xms256m",
             workload.work().hasSmallHeap() ? "-Xmx256m" : "-Xmx1g",
             "-XX:+ExitOnOutOfMemoryError",

@@ -62,6 +62,8 @@ public enum Product {
   private static Contender supervised(Workload.Work work) {
     if (work.isWorkflow()) {
       return new SupervisedWorkflows();
+    } else if (work == Workload.Work.HOLD) {
+      return new SupervisedHolds();
     } else if (work.isJob()) {
       return new SupervisedJobs();
     } else if (work.isYcsb()) {

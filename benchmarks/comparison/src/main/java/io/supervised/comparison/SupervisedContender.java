@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -152,6 +153,15 @@ final class SupervisedContender implements Contender {
     }
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
+    if (WORKLOAD.work() == Workload.Work.ORDER
+        && WORKLOAD.setup() == Workload.Setup.PARTITIONED_TLS) {
+      // With a list of hosts, a failover waits for the lease, as it does on several machines.
+      System.setProperty("supervised.transport.bind-address", "127.0.0.1");
+      System.setProperty(
+          "supervised.transport.hosts", "127.0.0.1:19300,127.0.0.1:19301,127.0.0.1:19302");
+      System.setProperty(
+          "supervised.transport.port", Integer.toString(19_300 + Integer.getInteger("node")));
+    }
     // These loads begin on cold code, and one late call would fail the run.
     if (WORKLOAD.work().isTicket()
         || WORKLOAD.work().isYcsb()
@@ -164,13 +174,17 @@ final class SupervisedContender implements Contender {
     if (!WORKLOAD.durable()) {
       System.setProperty("supervised.defaults.durability", "handoff");
     }
-    if (WORKLOAD.setup() != Workload.Setup.REPLICATED) {
+    if (WORKLOAD.setup() == Workload.Setup.PARTITIONED
+        || WORKLOAD.setup() == Workload.Setup.PARTITIONED_TLS) {
       System.setProperty("supervised.registry", "distributed");
     }
     if (WORKLOAD.setup() == Workload.Setup.PARTITIONED_TLS) {
       System.setProperty("supervised.transport.secret", "only-for-the-comparison-on-loopback");
     }
-    if (WORKLOAD.database().isEmpty()) {
+    if (WORKLOAD.setup() == Workload.Setup.DEFAULT) {
+      System.setProperty(
+          "supervised.store.path", Results.file("store-" + UUID.randomUUID()).toString());
+    } else if (WORKLOAD.database().isEmpty()) {
       System.setProperty("supervised.store.type", "memory");
     } else {
       System.setProperty("supervised.store.data-source", "store");

@@ -21,7 +21,9 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
   public enum Setup {
     REPLICATED,
     PARTITIONED,
-    PARTITIONED_TLS
+    PARTITIONED_TLS,
+    /** No setting, so the store is a directory. */
+    DEFAULT
   }
 
   public Workload(Work work, boolean durable, String database) {
@@ -46,6 +48,8 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
     TRANSFER,
     /** Calls, transfers and creations, with a small heap and the default deadline. */
     OVERLOAD,
+    /** A lock or a permit that is acquired and released at once. */
+    HOLD,
     /** A run of empty steps. */
     WORKFLOW,
     /** Runs that sleep, with a small heap. */

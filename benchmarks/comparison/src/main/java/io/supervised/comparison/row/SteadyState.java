@@ -1,5 +1,6 @@
 package io.supervised.comparison.row;
 
+import io.supervised.benchmarks.DatabaseProcesses;
 import io.supervised.comparison.Cluster;
 import io.supervised.comparison.Measurement;
 import io.supervised.comparison.Workload;

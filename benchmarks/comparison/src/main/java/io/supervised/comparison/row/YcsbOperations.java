@@ -16,6 +16,9 @@ public record YcsbOperations(String name, Deployment deployment, List<Mix> mixes
   private static final String B = "ycsb 0.05";
   private static final String C = "ycsb 0";
 
+  /** All products reach it, so it shows their latencies apart from their throughput. */
+  private static final int EQUAL_RATE = 2_000;
+
   public static Row ofA(String name, Deployment deployment, int warmUp) {
     return new YcsbOperations(name, deployment, List.of(new Mix(name, A, warmUp)));
   }
@@ -44,6 +47,12 @@ public record YcsbOperations(String name, Deployment deployment, List<Mix> mixes
       for (Mix mix : mixes) {
         steady.warmUp(mix.name, mix.operation, mix.warmUp);
         steady.measure(mix.name, mix.operation);
+        if (deployment.hasDatabase()) {
+          figures.add(
+              mix.name + ", p99 µs at " + EQUAL_RATE + " per second",
+              Double.parseDouble(
+                  cluster.first().ask("latency-at " + EQUAL_RATE + " " + mix.operation)));
+        }
       }
     }
   }

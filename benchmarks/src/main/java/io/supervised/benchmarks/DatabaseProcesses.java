@@ -1,4 +1,4 @@
-package io.supervised.comparison.row;
+package io.supervised.benchmarks;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The processes of a PostgreSQL server on this machine. Needs Linux. */
-record DatabaseProcesses(ProcessHandle postmaster) {
+public record DatabaseProcesses(ProcessHandle postmaster) {
   private static final long NANOS_PER_TICK = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The fields of {@code /proc/PID/stat} between the name and {@code utime}. */
@@ -24,7 +24,7 @@ record DatabaseProcesses(ProcessHandle postmaster) {
   private static final int TIMES = 4;
 
   /** Is empty for a server on another machine or in a container. */
-  static Optional<DatabaseProcesses> find(String url) throws SQLException {
+  public static Optional<DatabaseProcesses> find(String url) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
         ResultSet backend = statement.executeQuery("SELECT pg_backend_pid(), inet_client_port()")) {
@@ -40,7 +40,7 @@ record DatabaseProcesses(ProcessHandle postmaster) {
   }
 
   /** The CPU time of the whole server so far, including its background work. */
-  long processorNanos() {
+  public long processorNanos() {
     return NANOS_PER_TICK
         * Stream.concat(Stream.of(postmaster), postmaster.children())
             .flatMap(process -> read(process, "stat").stream())
