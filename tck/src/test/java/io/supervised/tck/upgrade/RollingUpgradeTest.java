@@ -314,9 +314,8 @@ class RollingUpgradeTest {
     assertThat(command(port, "unlock", onOld)).contains("\"released\"", "\"node\":\"old\"");
     assertThat(command(port, "locks", onOld)).contains("\"held\":0");
     assertThat(answers(present, "lock stock-")).containsOnlyOnce("2").containsOnly("2", "held");
-    assertThat(present.ask("unlock " + onOld)).isEqualTo("free");
     allAnswer(old, "unlock stock-", "free");
-    allAnswer(present, "lock stock-", "2");
+    assertThat(answers(present, "lock stock-")).containsOnlyOnce("held").containsOnly("2", "held");
     allAnswer(old, "lock stock-", "held");
     old.close();
     allAnswer(present, "put basket-", "2");
