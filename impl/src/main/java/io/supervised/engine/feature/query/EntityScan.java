@@ -199,6 +199,7 @@ final class EntityScan implements SegmentPart.Queries {
 
     indexes
         .of(segment, selection)
+        .filter(_ -> limit > 0 || !selection.conditions().isEmpty()) // or all are read anyway
         .flatMap(index -> index.select(selection, (name, position) -> {
           // An entity that has changed since the index has read it may be at another position.
           boolean wanted =

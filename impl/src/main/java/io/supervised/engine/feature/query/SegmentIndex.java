@@ -12,13 +12,16 @@ import io.supervised.engine.feature.query.TermPages.Term;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.spill.SpillMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +86,17 @@ final class SegmentIndex {
     if (!refresh()) {
       return Optional.empty();
     }
+    // A visit usually follows the test of its terms, so both need one read.
+    Map<String, Row> last = new HashMap<>();
+    Function<String, Row> rows = id -> {
+      last.keySet().removeIf(other -> !other.equals(id));
+      return last.computeIfAbsent(id, _ -> requireNonNull(rowOf(id)));
+    };
     new TermWalk(
             selection,
             requireNonNull(pages),
-            id -> requireNonNull(rowOf(id)).terms(),
-            position -> visitor.test(requireNonNull(rowOf(position.id())).name(), position))
+            id -> rows.apply(id).terms(),
+            position -> visitor.test(rows.apply(position.id()).name(), position))
         .run();
     return Optional.of(List.copyOf(unindexed));
   }

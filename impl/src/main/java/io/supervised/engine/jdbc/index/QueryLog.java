@@ -59,7 +59,7 @@ public interface QueryLog extends BasicLogger {
   @Message(
       id = 7710,
       value =
-          "The query of the entities '%s' has not reached all of their data within %s. Repeat it when the cluster is stable")
+          "The query of the entities '%s' has not reached all of their data, because a node is stopping or has not answered within %s. Repeat it when the cluster is stable")
   NotExecutedException incomplete(String prefix, String deadline, @Cause @Nullable Throwable cause);
 
   @Message(
