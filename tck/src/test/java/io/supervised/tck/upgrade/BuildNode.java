@@ -8,8 +8,10 @@ import io.supervised.Entities;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
 import io.supervised.lock.FencedLocks;
+import io.supervised.lock.FencedSemaphores;
 import io.supervised.lock.Hold;
 import io.supervised.lock.LockChild;
+import io.supervised.lock.SemaphoreChild;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -43,6 +45,7 @@ public final class BuildNode {
 
   private final Supervisor supervisor;
   private final Instance<FencedLocks> locks;
+  private final Instance<FencedSemaphores> semaphores;
   private final Teller teller;
   private final CallerIdentity caller;
   private final EntityLoad load;
@@ -50,10 +53,15 @@ public final class BuildNode {
   private final Map<String, CompletionStage<Integer>> expected = new HashMap<>();
 
   private BuildNode(
-      Supervisor supervisor, Instance<FencedLocks> locks, Teller teller, CallerIdentity caller) {
+      Supervisor supervisor,
+      Instance<FencedLocks> locks,
+      Instance<FencedSemaphores> semaphores,
+      Teller teller,
+      CallerIdentity caller) {
     this.caller = caller;
     this.teller = teller;
     this.locks = locks;
+    this.semaphores = semaphores;
     this.supervisor = supervisor;
     this.load = new EntityLoad(visits(), accounts());
   }
@@ -75,7 +83,12 @@ public final class BuildNode {
             .addBeanClasses(
                 Boolean.getBoolean(WITHOUT_LOCKS)
                     ? new Class<?>[0]
-                    : new Class<?>[] {FencedLocks.class, LockChild.class})
+                    : new Class<?>[] {
+                      FencedLocks.class,
+                      LockChild.class,
+                      FencedSemaphores.class,
+                      SemaphoreChild.class
+                    })
             .addBeanClasses(
                 Boolean.getBoolean(StartObserver.ENABLED)
                     ? new Class<?>[] {StartObserver.class}
@@ -88,6 +101,7 @@ public final class BuildNode {
       BuildNode node = new BuildNode(
           container.select(Supervisor.class).get(),
           container.select(FencedLocks.class),
+          container.select(FencedSemaphores.class),
           container.select(Teller.class).get(),
           container.select(CallerIdentity.class).get());
       System.out.println("ready");
@@ -171,7 +185,8 @@ public final class BuildNode {
         case "book" -> wallet(order[1]).book();
         case "audits" -> wallet(order[1]).audits();
         case "safe" -> openSafe(order[1], order[2]);
-        case "lock" -> lock(order[1]);
+        case "lock" -> keep(order[1], locks.get().tryLock(order[1], Duration.ZERO));
+        case "permit" -> permit(order[1], Duration.parse(order[2]), order[3]);
         case "unlock" -> {
           holds.remove(order[1]).close();
           yield "free";
@@ -227,9 +242,14 @@ public final class BuildNode {
         wallet("wallet-" + number).pay(purpose, payment, receiver).number());
   }
 
+  /** Asks for one of two permits, whose hold is then named by the holder and the semaphore. */
+  private String permit(String holder, Duration patience, String semaphore)
+      throws InterruptedException {
+    return keep(holder + semaphore, semaphores.get().tryAcquire(semaphore, 2, patience));
+  }
+
   /** Answers with the fence, or with "held". */
-  private String lock(String name) throws InterruptedException {
-    Optional<Hold> hold = locks.get().tryLock(name, Duration.ZERO);
+  private String keep(String name, Optional<Hold> hold) {
     hold.ifPresent(acquired -> holds.put(name, acquired));
     return hold.map(acquired -> Long.toString(acquired.fence())).orElse("held");
   }

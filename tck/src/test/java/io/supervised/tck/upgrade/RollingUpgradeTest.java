@@ -3,6 +3,7 @@ package io.supervised.tck.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.admin.cli.CommandRunner;
@@ -25,6 +26,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -329,6 +333,31 @@ class RollingUpgradeTest {
     await().atMost(SOON).until(() -> rolledBack.ask("nodes").equals("rolled-back"));
     allAnswer(rolledBack, "put basket-", "3");
     allAnswer(rolledBack, "lock stock-", "4");
+  }
+
+  @Test
+  void both_versions_share_the_permits_of_a_semaphore() throws IOException {
+    BuildProcess old = previous("old");
+    allAnswer(old, "permit a PT0S seats-", "1");
+    BuildProcess present = reversible("new");
+    allAnswer(present, "permit b PT0S seats-", "2");
+    allAnswer(present, "permit c PT0S seats-", "held");
+    allAnswer(old, "permit c PT0S seats-", "held");
+
+    String waiting = "permit c " + SOON + " seats-";
+    try (ExecutorService waiter = Executors.newSingleThreadExecutor()) {
+      Future<List<String>> ofOld = waiter.submit(() -> answers(old, waiting));
+      allAnswer(present, "unlock bseats-", "free");
+      assertThat(ofOld).succeedsWithin(SOON).asInstanceOf(LIST).containsOnly("3");
+
+      Future<List<String>> ofPresent = waiter.submit(() -> answers(present, waiting));
+      allAnswer(old, "unlock aseats-", "free");
+      assertThat(ofPresent).succeedsWithin(SOON).asInstanceOf(LIST).containsOnly("4");
+    }
+
+    old.close();
+    allAnswer(present, "permit d " + SOON + " seats-", "5");
+    allAnswer(present, "permit e PT0S seats-", "held");
   }
 
   @Test
