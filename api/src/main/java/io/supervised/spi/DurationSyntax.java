@@ -83,7 +83,8 @@ public final class DurationSyntax {
       return parts.toString();
     }
     for (String unit : List.of("d", "h", "m")) {
-      BigDecimal length = BigDecimal.valueOf(parse("1" + unit).toSeconds());
+      BigDecimal length = BigDecimal.valueOf(
+          Objects.requireNonNull(UNITS.get(unit)).getDuration().toSeconds());
       BigDecimal whole = seconds.divide(length, 0, RoundingMode.DOWN);
       addPart(parts, whole, unit);
       seconds = seconds.subtract(whole.multiply(length));

@@ -3,6 +3,7 @@ package io.supervised.engine.child.state;
 import io.supervised.Indexed;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
@@ -147,7 +148,8 @@ public final class InstanceState {
   private StateDecoder.Decoded decode(
       String child, Snapshot state, Codec codec, IntFunction<@Nullable Object> initial) {
     try {
-      return new StateDecoder(rules, codec).decode(state, root, initial);
+      return new StateDecoder(rules, new StateSerialization(codec), true)
+          .decode(state, root, initial);
     } catch (MismatchException mismatch) {
       throw StateRules.unreadable(child, state, mismatch);
     }

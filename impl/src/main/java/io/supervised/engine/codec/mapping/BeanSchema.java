@@ -104,7 +104,7 @@ public final class BeanSchema {
     return classes;
   }
 
-  /** The plans for what is decoded again and again: messages, the states that this release has just written, and those that callers read. */
+  /** The plans for what is decoded again and again: messages, and the states that are written, read or restored. */
   Map<ObjectBinder.PlanKey, ObjectBinder.Plan> ownPlans() {
     return ownPlans;
   }
