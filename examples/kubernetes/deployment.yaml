@@ -67,7 +67,7 @@ spec:                                      # no replicas: the autoscaler owns th
                 fieldRef:
                   fieldPath: status.podIP
             - name: SUPERVISED_DATA_SOURCE
-              value: jdbc/shop             # for discovery, the tie-breaker and a strict store
+              value: jdbc/shop             # for discovery, the tie-breaker and the store
             - name: SUPERVISED_ADMIN_PORT
               value: "17700"
             - name: SUPERVISED_ADMIN_TOKEN

@@ -1,5 +1,7 @@
 # Prometheus alert rules for Supervised. They assume one job for each cluster.
 # The annotation "manual" names the section of the manual that says what to do.
+# They use the default names of the metrics, which are the same with Micrometer and with the exporters of OpenTelemetry.
+# After changing a threshold, adapt alerts-test.yml, and run "promtool test rules alerts-test.yml".
 groups:
   - name: supervised
     rules:

@@ -20,9 +20,11 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Annotate the first method that the message names, or the one that contains the reported statement. The annotation
- * accepts only the findings that the manual lists as unsafe code, and no invalid definition of a bean.
- * On a constructor of a supervised
- * bean, it accepts the findings about EJB annotations ({@code SUPV02810}) for the whole bean.
+ * accepts the findings of the deployment's search for unsafe code, and those whose messages name it. At run time, it also
+ * accepts those about the lookups, queries, keys and result of a unit of work ({@code SUPV08250}, {@code SUPV08251},
+ * {@code SUPV08253}, {@code SUPV08615}), and about the failed attempts of a retried method ({@code SUPV08613},
+ * {@code SUPV08616}). It accepts no invalid definition of a bean. On a constructor of a supervised bean, it accepts the
+ * findings about EJB annotations ({@code SUPV02810}) for the whole bean.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

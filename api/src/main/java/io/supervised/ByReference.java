@@ -26,6 +26,9 @@ import java.lang.annotation.Target;
  * <p>On a bean class or interface, the annotation applies to all methods that the type declares. It
  * takes effect whether the child is called through its class or an interface. Calls through an
  * interface that several supervised beans implement use only the annotations of that interface.
+ *
+ * <p>A local call replaces the instance of a child with its stub only if the instance is itself the argument or result.
+ * An instance inside another object is shared as it is, so pass a stub there.
  */
 @Documented
 @Retention(RUNTIME)

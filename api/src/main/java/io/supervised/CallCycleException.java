@@ -6,6 +6,9 @@ package io.supervised;
  * calls a {@link Child#cast}, or do not wait for its result.
  *
  * <p>It can concern a {@linkplain NotExecutedException nested call}. What the calling method has changed before may then remain.
+ *
+ * <p>A cycle of waiting calls fails at once, and a deadlock between concurrent calls after 50 to 200 ms. The detection
+ * covers waits on the thread of a child, including its life-cycle callbacks, but not its {@link Run} loop.
  */
 public class CallCycleException extends NotExecutedException {
 

@@ -11,8 +11,12 @@ import org.jspecify.annotations.Nullable;
  * <p>During a call of a child, this is the user who made the call, on whichever node, also through other children. Elsewhere it is the user
  * that a call would carry. Timers, work loops and continuations of a stage have no caller, unless they use {@link #runAs(String, Set, Task)}.
  *
- * <p>Calls carry the user as soon as a bean injects this interface or has role annotations. If none does, and the code of a child only looks it up,
- * {@link #name} and {@link #isInRole} throw {@link IllegalStateException} there.
+ * <p>Calls carry the user as soon as a bean of any member injects this interface, a supervised bean or a handler has role annotations, a
+ * child can reach an injected {@code Principal}, or {@code supervised.context.roles} is set. Otherwise {@link #name} and
+ * {@link #isInRole} throw {@link IllegalStateException} in a child that only looks this interface up.
+ *
+ * <p>In a session bean outside an HTTP request, the names {@code anonymous}, {@code unauthenticated} and {@code guest}
+ * count as no login, because servers use them as placeholders.
  *
  * <p>Only Supervised implements this interface, and a release can add methods to it.
  */

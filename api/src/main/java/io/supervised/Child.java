@@ -44,6 +44,15 @@ import org.jspecify.annotations.Nullable;
  * {@link #callAsync} refuse a lambda such as {@code c -> !c.isEmpty()} before they send anything. A lambda that
  * ignores the result yields its own value once the method has completed.
  *
+ * <p>If a Java agent such as JaCoCo instruments a lambda that calls the same method in several branches, all branches
+ * must treat the result alike.
+ *
+ * <p>A reference or a stub can be part of any value, and is serialized as the name of its child, even if the bean class
+ * is not {@code Serializable}. The application must deserialize it on a thread where {@code CDI.current()} works. The
+ * instance of a child travels as its stub, at any depth. In the child's own state, it is restored as the instance,
+ * unless the bean overrides {@code hashCode}. An object of the bean class that was created with {@code new} is an
+ * ordinary value, and so is a {@link Stateful} bean that returns {@code this} as its snapshot.
+ *
  * <p>Immutable and thread-safe. Two references are equal if they have the same supervisor, child,
  * type, deadline and idempotency key.
  *
@@ -119,6 +128,9 @@ public interface Child<T> {
    * it runs however long it has to wait, also if the child moves or is passivated meanwhile. A deadline that is set by
    * {@link #within} or {@link Deadline} also limits the wait in the mailbox. The call is not stored, so it is lost if its
    * node fails; {@link ChildContext#sendReliably} survives that.
+   *
+   * <p>The call is also lost if the child's node has no room for it, if the child is terminated or cannot start, or if
+   * it moves after this node has left. When this node shuts down, it waits up to 5 s for its calls to reach a mailbox.
    *
    * @param call calls one method of the child
    * @throws OverloadedException if too many calls from this node to the child are in flight
@@ -200,6 +212,10 @@ public interface Child<T> {
    * Returns a proxy whose methods call the child, like an injected bean. Methods that return a
    * {@link CompletionStage} are asynchronous, and {@link OneWay} methods behave like {@link #cast}.
    * The proxy handles {@code equals}, {@code hashCode} and {@code toString} locally.
+   *
+   * <p>The stubs of one child are equal, whatever their type and deadline, and have the same hash code on every node
+   * and after a restore. The injected stub of a bean with several children equals only itself. So does the proxy that
+   * Quarkus injects, which becomes an ordinary stub when it is passed.
    *
    * @return a proxy, which is cheap to create and can be reused
    */

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Gives a supervised instance access to its identity, fencing token and scheduler. Inject it into a
  * supervised bean or a {@code @Dependent} collaborator of that bean; injection into a bean that
- * outlives the child fails.
+ * outlives the child fails. Such a bean can identify the child that calls it through {@code Instance<ChildContext>}.
  *
  * <p>A context belongs to one activation, that is, one instance of the child on one node. After
  * that activation has ended, {@link #isActive()} returns false. Thread-safe.
@@ -196,6 +196,8 @@ public interface ChildContext {
    *
    * <p>The application must include {@code com.cronutils:cron-utils} for as long as such reminders exist; without it, their deliveries fail.
    *
+   * <p>A range that wraps is stored as the list of its values, such as {@code 23,0,1} for {@code 23-1}.
+   *
    * @param name identifies the reminder within this child
    * @param expression five fields, with the syntax and daylight saving rules of {@link Cron#value()}, but without placeholders or {@code off}
    * @param zone the time zone of the expression
@@ -231,7 +233,7 @@ public interface ChildContext {
    * @param receiver a reference from a {@link Supervisor}, without an idempotency key
    * @param message copied now; its class may evolve like a class of the state
    * @throws IllegalArgumentException if an argument is null, no {@link Receive} method accepts the message, or the receiver does not
-   *     exist and its name violates {@link Supervised#names()}
+   *     exist and its name violates {@link Supervised#names()}. In the last case, a synchronous method that lets it escape is rolled back.
    * @throws SerializationException if the message cannot be serialized
    * @throws OutboxFullException if the outbox is full for this receiver, or has reached its size limit
    * @throws SupervisedException if this activation has taken its last snapshot

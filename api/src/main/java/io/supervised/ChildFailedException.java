@@ -7,6 +7,12 @@ package io.supervised;
  *
  * <p>The method did run. To receive the original exception, declare its class in the {@code throws}
  * clause or add it to {@code supervised.serialization.allow}, and make all its fields serializable.
+ *
+ * <p>Some exceptions arrive as a superclass instead. An unchecked subclass of an exception of Jakarta EE or
+ * MicroProfile that cannot be serialized arrives as its nearest standard class. A driver's {@code SQLException} that is
+ * not allowed arrives as its nearest superclass in {@code java.sql}, with its message, SQLState, error code and next
+ * exceptions. The invalid value of a constraint violation, and the entity of a JAX-RS response, are omitted unless they
+ * are serializable within 16 KiB.
  */
 public final class ChildFailedException extends SupervisedException {
 

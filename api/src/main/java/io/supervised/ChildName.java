@@ -23,6 +23,9 @@ import java.lang.annotation.Target;
  *
  * <p>For a {@link SupervisedEntity}, the value is the id: {@code @Inject @ChildName("main") Stock stock} is the same as
  * {@code stocks.get("main")}.
+ *
+ * <p>Without this qualifier, the stub of a bean with several children refuses all calls, and injecting an on-demand
+ * bean fails the deployment.
  */
 @Qualifier
 @Documented

@@ -19,6 +19,7 @@ import java.lang.annotation.Target;
  * <p>The entity exists only once such a method has committed. A first call that is denied, throws an exception or has its transaction rolled back
  * leaves no entity behind. For an id that does not exist, any other method throws {@link NoSuchChildException} without running. A {@link Receive}
  * method can have this annotation too; a reliable message to any other fails like one to a missing child.
+ * A failed first call also drops the reminders, messages and events of {@code @PostConstruct} and {@link AfterRestore} methods.
  *
  * <p>On an entity that exists, the method runs as usual, so it must check the state if it may run only once. Entities that existed before their
  * class had this annotation continue to exist, and {@link Supervisor#startChild} still creates an entity.

@@ -22,6 +22,9 @@ import java.lang.annotation.Target;
  *
  * <p>The method must be a non-private instance method without parameters. Its result is ignored. A bean may have several such methods. The
  * application must include {@code com.cronutils:cron-utils}.
+ *
+ * <p>The annotation can be on an interface or an abstract method. Overriding an annotated implementation switches the
+ * schedule off.
  */
 @Documented
 @Retention(RUNTIME)
@@ -29,8 +32,10 @@ import java.lang.annotation.Target;
 public @interface Cron {
 
   /**
-   * The schedule in crontab syntax: minute, hour, day of month, month and day of week. {@code 0 3 * * *} runs daily at 03:00. A range may
-   * wrap, as in {@code 22-6} or {@code FRI-MON}. If neither day field is {@code *}, a day that matches one of them is selected.
+   * The schedule in crontab syntax: minute, hour, day of month, month and day of week. {@code 0 3 * * *} runs daily at 03:00. A
+   * field can be a list ({@code 8,20}), a range ({@code SUN-THU}) or a range with a step ({@code 8-20/4}). Sunday is 0, 7 or
+   * {@code SUN}. A range may wrap, as in {@code 22-6} or {@code FRI-MON}; if a range of days wraps and has a step, each month
+   * counts as 31 days. If neither day field is {@code *}, a day that matches one of them is selected.
    *
    * <p>A time that daylight saving time skips is due at the end of the gap, and a time that it repeats is due at its first occurrence only.
    * An expression that selects every hour is instead due whenever the clock shows one of its times.
@@ -53,8 +58,10 @@ public @interface Cron {
 
   /**
    * The policy for ticks that were due while the child was not running, for example during a failover, a restart or a loss of quorum. Ticks
-   * before the child's first start do not count. A tick that was already waiting in the mailbox is not missed, and runs in the next
-   * instance. Default: {@link Missed#RUN_ONCE}.
+   * before the child's first start, or before the deployment of a changed expression, do not count. A tick that was already waiting in the
+   * mailbox is not missed, and runs in the next instance.
+   *
+   * <p>Default: {@link Missed#RUN_ONCE}.
    *
    * @return the policy
    */
@@ -66,7 +73,7 @@ public @interface Cron {
     /** The method runs once when the child is active again, however many ticks it missed. */
     RUN_ONCE,
 
-    /** Missed ticks are dropped. */
+    /** Missed ticks are dropped, and no tick activates a passivated child. */
     SKIP
   }
 }

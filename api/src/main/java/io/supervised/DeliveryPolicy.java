@@ -27,16 +27,25 @@ public @interface DeliveryPolicy {
    * {@return the number of failed attempts after which a reminder or message is parked, at least 1} An attempt that
    * ends with an outage, a timeout or backpressure does not count; such a delivery is reported as delayed instead.
    * Nor does one that a stop of the child cuts short. An attempt that exceeds its {@link TimeLimit} counts.
+   * A handler signals backpressure by throwing an {@link OverloadedException}. A parked periodic reminder is tried again
+   * each time that it is due, and resumes once it succeeds.
    */
   int maxAttempts() default 10;
 
   /** {@return the delay after the first failed attempt} It doubles with each further one. */
   String backoff() default "1s";
 
-  /** {@return the limit up to which the backoff doubles} Within it, each delay is longer by a random share of up to a quarter. */
+  /**
+   * {@return the limit up to which the backoff doubles} Within it, each delay is longer by a random share of up to a quarter,
+   * except in the JUnit kit.
+   */
   String maxBackoff() default "5m";
 
-  /** {@return the number of undelivered messages that a child may have for one receiver, at least 1} */
+  /**
+   * {@return the number of undelivered messages that a child may have for one receiver, at least 1} All its pending reminders
+   * and messages may take four times {@code supervised.state.max-size}, and the messages for one receiver whose
+   * deliveries fail may take half of that.
+   */
   int outboxCapacity() default 1_000;
 
   /**

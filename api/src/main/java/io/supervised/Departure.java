@@ -18,7 +18,7 @@ public enum Departure {
 
   /**
    * The node is still a member, or the local node has not learned how it departed. That is possible if the local node was not a member or
-   * was cut off at the time.
+   * was cut off at the time. Until an upgrade of Supervised has reached all nodes, a failure may be known only to the leader.
    */
   UNKNOWN
 }

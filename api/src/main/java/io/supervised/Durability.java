@@ -9,6 +9,14 @@ package io.supervised;
  * survives, it resumes from the last answered call, unless
  * {@code supervised.bean.<name>.checkpoints} is false. Replicated state survives a restart of the whole
  * cluster, unless {@code supervised.store.type} is {@code memory}.
+ *
+ * <p>Disabling checkpoints saves time and memory for a large state, but a crash then reverts to the last save, and an
+ * unsupported value is found only at the next save. {@link #EACH_CALL}, {@link Atomic} and transactions still take
+ * their snapshots. An unchanged state is not written.
+ *
+ * <p>If a method returns a {@code CompletionStage}, the reply waits for the stage and for a checkpoint between two
+ * calls. A graceful stop waits for the stage for up to {@link Supervised#shutdownTimeout()}, after which the caller
+ * gets an {@link OutcomeUnknownException}.
  */
 public enum Durability {
   /**

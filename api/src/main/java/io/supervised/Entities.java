@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The calls, lookups, reads and deletions of one entity are linearizable; {@code ids} and {@code count} are not, but omit every entity
  * whose deletion was acknowledged before they began. If the class has a {@link Creates} method, only calls to such methods create an entity.
  *
+ * <p>{@code ids} and {@code count} include every entity whose creation was acknowledged before they began. They throw
+ * {@link StateUnavailableException} if a segment has lost all its replicas, or if passivated entities live in a
+ * database that is unreachable.
+ *
  * <p>{@code @RolesAllowed} or {@code @DenyAll} on the entity's class also restricts {@code read}, {@code ids}, {@code count}, {@code delete} and
  * each page of a query, which throw {@link CallDeniedException}. {@code ifExists} also admits a user who may call any method of the entity. An
  * entity needs no role to read or delete itself.
@@ -211,6 +215,16 @@ public interface Entities<T> {
    * creates the entity, and activates it only if it may have undelivered messages or durable events, or the application observes
    * {@link io.supervised.event.EntityEnded}. The id can be used again, and then starts with an
    * empty state. One invocation deletes at most one entity, even across a failover.
+   *
+   * <p>This method waits for the running call, unless that is {@link Concurrent}: until the shutdown timeout, or longer
+   * if the entity has messages to deliver. A message that such a call sends after the deletion gets only one attempt.
+   * If that call deletes the entity itself, this method returns false. The entity keeps its instance until its last
+   * delivery, so {@link Supervisor#children} still lists it. The next entity with its id waits for the messages, and
+   * for up to a second for the durable events, which it then takes over.
+   *
+   * <p>If the entity has to be activated and fails to start, the node tries again while the cause is an outage or an
+   * overload of the cluster or of a database, and gives up after two other failures in a row. The deadline is
+   * {@code supervised.call.deadline} plus the entity's shutdown timeout.
    *
    * @param id the id
    * @return false if the entity did not exist

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A query activates no entity. It sees every call that was acknowledged before it began, and no value of a call that was rolled back or
  * of an entity that is deleted or expired. An entity is found from its first committed call on. The result is not a snapshot of all entities:
- * it may include some concurrent calls and omit others.
+ * it may include some concurrent calls and omit others. If an entity's first call times out, a query may find it with its initial values.
  *
  * <p>Values compare in the same way with every store. Text is case-sensitive and ordered as by {@link String#compareTo}, up to its first
  * {@value #MAX_ORDERED_BYTES} bytes in UTF-8, where each half of a surrogate pair counts as three. Numbers compare by value, whatever their
  * class and scale, and a {@code float} argument stands for the decimal that its text shows. Enums have the order of their
  * declaration, and times with an offset or a zone compare by their instant. A {@code UUID}, {@code Period} or {@code ZoneId} is ordered by its
  * text. Null is ordered first, and is in no range. A record with one component, or an adapted value, compares as that component or its stored form.
- * A condition accepts either.
+ * A condition or a row accepts either, and a record whose component is null counts as null. Equality is exact at any length.
  *
  * <p>Each method throws {@link IllegalArgumentException} at once if the field is not indexed or a value does not fit its type. {@link #page},
  * {@link #ids}, {@link #count}, {@link #sum} and {@link #countBy} block, and never return a partial result. They throw {@link NotExecutedException} if a part of the data is
@@ -171,6 +171,10 @@ public interface EntityQuery {
    * Returns one page of the result. A page has each entity of its range once, also while ordering values change. An entity that matches from
    * the first page to the last, and whose place in the order does not change between pages, is on exactly one page. A cursor is valid on every
    * node, until a release changes the order. It contains the id and the ordering value of the last row.
+   *
+   * <p>A cursor does not expire, and survives new or renamed enum constants and a wider integer. It is refused once a
+   * release has changed the name of the ordering field or its kind of value, the order of the enum constants, the
+   * constant of the last row, or the version that a {@link Migration} leads to.
    *
    * @param <R> the type of a row
    * @param row a record whose components are {@code String id} and indexed fields, with their names and types. A collection is declared as a

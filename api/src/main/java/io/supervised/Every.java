@@ -21,8 +21,15 @@ import java.lang.annotation.Target;
  * void pollInbox() { ... }
  * }</pre>
  *
- * <p>The method must be a non-private instance method without parameters. Its result is ignored. A bean may have several such methods. An
- * overriding method does not inherit the annotation.
+ * <p>The method must be a non-private instance method without parameters. Its result is ignored. A bean may have several such methods. The
+ * annotation can be on an interface or an abstract method. Overriding an annotated implementation switches the schedule off.
+ *
+ * <p>After a passivation, the first run is at its due time or after the initial delay, whichever comes first. A child
+ * that cannot expire stays active if the period is within its {@link Supervised#passivateAfter()}.
+ *
+ * <p>In a bean that expires, the deployment refuses a method whose first run would follow the expiry. It also refuses
+ * one that keeps the child busy until it expires, because its period is within {@code passivateAfter}, or within
+ * {@code expireAfter} if the bean is no entity. {@link AcceptUnsafe} accepts such a method.
  */
 @Documented
 @Retention(RUNTIME)

@@ -21,6 +21,11 @@ import java.lang.annotation.Target;
  * <p>A value stored under a former name is read under the current one. The former names are stored with the state, so the earlier
  * release still finds the value after a rollback. Without this annotation, a node refuses what looks like a rename; see {@link Removed}.
  *
+ * <p>A field can move within its class hierarchy, or shadow an inherited one, without this annotation.
+ * A class that has moved is found by its simple name. For a message, that requires that no other class in the
+ * application's bean signatures had that name. A renamed class that a field or collection declares is read as the
+ * declared class if the two share a field. A renamed subclass or implementation needs this annotation.
+ *
  * <p>A bean claims the children of all its former names. The cluster continues to identify the bean and its declared children by the first
  * former name, so that two releases never run the same singleton twice. Configuration keys use the current name.
  */

@@ -23,9 +23,17 @@ import java.lang.annotation.Target;
  * name {@code id}, and a durability other than {@link Durability#EACH_CALL}.
  *
  * <p>The indexed collections of one entity can have {@value #MAX_ELEMENTS} distinct elements in all. A call that adds more is rolled back.
+ * An entity that already has more can change, but not grow.
  *
  * <p>A release can add or remove this annotation for existing entities. Queries follow {@link FormerNames} and apply a {@link Migration}. If a
  * stored state lacks the field, they use the value that the constructor without parameters assigns to it.
+ *
+ * <p>With an index table, the nodes build a field's index when it is added, its type changes or one of its enum
+ * constants is renamed, and for the states that lack the field when its initial value changes. They build all indexes
+ * of a type with a {@link Migration} when its {@code stateVersion} rises, and for the states that still need the
+ * migration when the class that declares it changes. Renaming a field with {@link FormerNames}, and adding or
+ * reordering enum constants, need no build. The values of a removed index are deleted with the next change of each
+ * entity.
  */
 @Documented
 @Retention(RUNTIME)
@@ -45,6 +53,12 @@ public @interface Indexed {
    * <p>A release can make an existing field unique. Duplicates that exist by then are reported as a problem, and so are those that no call has
    * assigned: for example by a migration. A value from the constructor, {@code @PostConstruct} or {@link AfterRestore}
    * is checked with the next call, and is not stored before.
+   *
+   * <p>Timers, tasks, reminders and messages are checked as calls are, and a delivery that fails the check is retried.
+   * An {@link Undeliverable} method that would cancel a deletion fails if another entity has taken the value meanwhile.
+   * A unit of work is checked once, at its end, so two entities can swap their values in it. A {@link ReadOnly} call
+   * leaves a constant initial value to the first call that writes.
+   * With {@code supervised.partition=available}, all new values are refused.
    *
    * <p>A unique collection is a definition error, as is a unique field of an entity with a {@link Run} method.
    *

@@ -32,6 +32,15 @@ import java.lang.annotation.Target;
  *
  * <p>The method must be deterministic and free of side effects: the stored state keeps its version, and is migrated at each start, until a
  * call changes it. If the method throws, the child does not start and the stored state is unchanged.
+ *
+ * <p>A switch between {@link Keep} and {@link Stateful} needs a migration. So does a record whose constructor has begun
+ * to normalize a stored component; the method may then be empty. A constructor that changes the value at each restore
+ * is never accepted.
+ *
+ * <p>A migration turns off the checks of fields in Java-serialized values. Without one, the node refuses such a value
+ * if it would drop a field that is not listed in {@link Removed}; for a class with its own serial form, only if that
+ * also has a new field and does not call {@code readFields}. If the whole state is Java-serialized, it also refuses a
+ * new field, which would be zero instead of its initial value.
  */
 @Documented
 @Retention(RUNTIME)

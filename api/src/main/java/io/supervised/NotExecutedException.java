@@ -10,6 +10,11 @@ package io.supervised;
  * with the refusal as its cause. Only {@link NoSuchChildException}, {@link WrongTypeException}, {@link CallDeniedException}, {@link
  * CallCycleException}, {@link IdempotencyConflictException} and the application's own subclasses keep their class. They then concern the
  * nested call alone, and have a {@linkplain #getSuppressed() suppressed} {@code OutcomeUnknownException}.
+ *
+ * <p>{@link DuplicateValueException} and {@link ChildConflictException} keep their class in the same way. These rules
+ * also apply to the cause of a {@code CompletionException} or {@code ExecutionException}. Within an exception of the
+ * application, a refusal keeps its class and gets the suppressed exception. The refusal of a unit of work is never
+ * changed, because a unit undoes all its calls.
  */
 public class NotExecutedException extends SupervisedException {
 

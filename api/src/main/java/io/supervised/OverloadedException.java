@@ -6,6 +6,9 @@ package io.supervised;
  * ({@code supervised.mailbox.capacity}) or running on its node. Retry later, at a lower rate.
  *
  * <p>Also thrown by the start of a new child while a node without a working store is near its heap limit.
+ *
+ * <p>A node that runs its maximum of 1,000 calls queues further ones, and refuses them once all its threads have been
+ * busy for two seconds.
  */
 public class OverloadedException extends NotExecutedException {
 

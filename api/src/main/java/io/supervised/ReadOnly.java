@@ -23,6 +23,9 @@ import java.lang.annotation.Target;
  *
  * <p>With that durability, a blocking call may run before the waiting writes of other blocked threads. It still sees
  * all acknowledged changes, and those of its own thread's earlier calls.
+ *
+ * <p>Such a call never overtakes an asynchronous or one-way call, a message, a unit of work, a deletion, a write that
+ * has waited for a tenth of its deadline, or any call to a {@link Pipelined} child.
  */
 @Documented
 @Retention(RUNTIME)

@@ -8,6 +8,11 @@ package io.supervised;
  * {@code @PostConstruct} method or work loop throws, or when a called method throws an unexpected
  * exception (see {@link Supervised#keepOn()}). After a move or a graceful shutdown of its node, a
  * child continues on another node with every policy.
+ *
+ * <p>After a failed start or the end of the work loop, the delay doubles from {@code supervised.restart.backoff-min}
+ * (100 ms) to {@code supervised.restart.backoff-max} (10 s). After a crash in a call, or a restart that only reloads
+ * the state, it doubles from 1 ms to a quarter of that minimum. Half of each delay is random, so that children do not
+ * all retry at once. The delay starts over when an instance has run for longer than the maximum.
  */
 public enum Restart {
 

@@ -37,6 +37,8 @@ import java.lang.annotation.Target;
  *
  * <p>A bean can have one such method, which must have no parameters and be neither private nor
  * static; otherwise the deployment fails.
+ *
+ * <p>The annotation can be on an interface or an abstract method, and also applies to an overriding method.
  */
 @Documented
 @Retention(RUNTIME)

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * {@link Run} method and {@link Concurrent} calls, so data shared with those needs synchronization.
  * Their duration counts towards the child's start and shutdown time.
  *
+ * <p>The fields that {@link #snapshot} reads count as kept when the deployment checks for {@linkplain Keep changes of
+ * other fields}.
+ *
  * @param <S> the snapshot type; it is stored like a {@link Keep} field, in at most
  *     {@code supervised.state.max-size} bytes (default: 1 MiB)
  */
@@ -32,6 +35,11 @@ public interface Stateful<S> {
    * call with {@link Durability#EACH_CALL}, the child crashes instead and the caller gets
    * {@link OutcomeUnknownException}. An {@link Atomic} call is rolled back.
    *
+   * <p>A call that leaves an unsupported value is rolled back if the node has a checkpoint from directly before it.
+   * Otherwise it fails with {@link OutcomeUnknownException}, and with {@link Durability#HANDOFF} or
+   * {@link Durability#EVERY} the value stays in the instance. A node shutdown or a group restart still saves an
+   * oversized state of up to 256 MiB. The same rules apply to {@link Keep} fields.
+   *
    * @return the snapshot, or null to let the next instance start without state
    */
   @Nullable
@@ -40,7 +48,7 @@ public interface Stateful<S> {
   /**
    * Replaces the state of this instance with a snapshot. A rollback also invokes this method, on
    * the running instance; if that does not reproduce the snapshot, the supervisor replaces the
-   * instance.
+   * instance, which keeps its fencing token. If the old instance is in use or holds a lock, the child restarts instead.
    *
    * @param state a copy of a value that {@link #snapshot} returned, possibly in an older version of
    *     the bean

@@ -43,6 +43,9 @@ import java.lang.annotation.Target;
  *
  * <p>Durations are written with a unit ({@code 5s}) or in ISO-8601 ({@code PT5S}). The annotation
  * can also be applied through a stereotype. Subclasses do not inherit it.
+ *
+ * <p>An enabled {@code @Alternative} replaces the bean, which then has no children. A supervised alternative has its
+ * own {@link #name()}, unless it is given that of the original.
  */
 @Stereotype
 @Documented
@@ -84,6 +87,8 @@ public @interface Supervised {
    * Whether each member runs its own child, named {@code name@node}. Such a child never moves or
    * fails over. If it ends by itself without being restarted, it runs again at the next start of its node.
    *
+   * <p>Other nodes can call the child by its name. If another caller terminates it, it stays terminated.
+   *
    * <p>Default: false. Configuration key: {@code supervised.bean.<name>.every-node}.
    *
    * @return true for one child per node
@@ -107,7 +112,8 @@ public @interface Supervised {
    * combined with {@link #everyNode()} or {@link #instances()}.
    *
    * <p>If a start fails, the waiting calls get {@link ActivationFailedException}, and only the next
-   * call retries. The restart policy applies instead if there is a {@link #maxRestarts() limit}, or
+   * call retries. A new child is then removed, and any other is passivated with its state.
+   * The restart policy applies instead if there is a {@link #maxRestarts() limit}, or
    * if the child has a work loop or timers and was not started by a call.
    *
    * <p>Default: false.
@@ -143,6 +149,9 @@ public @interface Supervised {
    * {@link Supervisor#passivatedChildren}. Requires {@link Keep} or {@link Stateful}, and cannot be
    * combined with {@link #expireAfter()}.
    *
+   * <p>No call is lost in a passivation. A node stops an idle instance up to half a second late for each 10,000 active
+   * children.
+   *
    * <p>Default: never. If set here, {@code supervised.bean.<name>.passivate-after} overrides it.
    *
    * @return 1 second to 365 days, or the empty string for never
@@ -154,6 +163,8 @@ public @interface Supervised {
    * node passivates the least recently used ones; see {@link #passivateAfter()}. This is a soft
    * limit: it is checked twice per second, and children that are busy or have a task stay active. Requires {@link Keep} or
    * {@link Stateful}, and cannot be combined with {@link #expireAfter()}.
+   *
+   * <p>A child whose reminder waits for a slot of {@link DeliveryPolicy#maxConcurrent()} counts as idle.
    *
    * <p>Default: no limit. If the bean uses passivation, {@code supervised.bean.<name>.max-active}
    * overrides it.
@@ -181,6 +192,9 @@ public @interface Supervised {
    * {@code @ChildGivenUp} is fired. It starts again on {@link Supervisor#restartChild} or when a
    * node joins. Children outside its {@link #group()} are not affected.
    *
+   * <p>A start does not count if the node could not attempt it for lack of a lease, bean or thread. Nor does a failure
+   * while the node shuts down, and a failure of {@code @PreDestroy} is only logged.
+   *
    * <p>Default: {@link #AS_CONFIGURED}, which is unlimited unless configured otherwise.
    * Configuration key: {@code supervised.bean.<name>.max-restarts}.
    * {@link ChildSpec.Builder#maxRestarts} overrides both.
@@ -207,6 +221,10 @@ public @interface Supervised {
    * later, invokes {@code @PreDestroy} if that has not run, and treats the child as stopped. A work
    * loop is interrupted at once unless it is {@link Run#graceful()}, and so is all background work
    * when the node loses its quorum.
+   *
+   * <p>A call that runs on the thread of a local caller is not interrupted. The {@link Token} of an abandoned thread is
+   * stale. If {@code @PreDestroy} runs after the timeout, it runs on another thread, possibly beside the abandoned one,
+   * and delays the next instance by at most one second.
    *
    * <p>Default: {@code supervised.node.child-stop-timeout} (10 seconds). Configuration key:
    * {@code supervised.bean.<name>.shutdown-timeout}. {@link ChildSpec.Builder#shutdownTimeout}
@@ -252,6 +270,10 @@ public @interface Supervised {
    * may add, change or remove labels, and the children then move with their state. Cannot be
    * combined with {@link #everyNode()} or {@link #onDemand()}.
    *
+   * <p>The children of the bean spread over at most eight nodes, and together count as one of the 128
+   * {@linkplain Constraint placements}. The constraint of a {@link ChildSpec} replaces the preferred labels, but never
+   * the required ones. If the last node with the required labels is drained, it keeps the children.
+   *
    * <p>Default: none. Configuration key: {@code supervised.bean.<name>.required-labels}.
    *
    * @return at most 100 labels, each of 1 to 200 of the characters {@code A-Z a-z 0-9 . _ -}
@@ -281,6 +303,15 @@ public @interface Supervised {
    *
    * <p>A group has at most 100 children, and cannot be combined with {@link #everyNode()} or
    * {@code autoStart = false}. Default: no group.
+   *
+   * <p>These further limits apply:
+   *
+   * <ul>
+   *   <li>Children from {@link Supervisor#startChild} are not members.
+   *   <li>A child without an eligible node keeps its successors from starting, but a terminated child does not.
+   *   <li>A {@link Restart#TEMPORARY} child that the strategy affects is terminated.
+   *   <li>Concurrent failures can cause a second restart, or exceed the limit by one.
+   * </ul>
    *
    * @return 1 to 200 of the characters {@code A-Z a-z 0-9 . _ -}, or the empty string for no group
    */

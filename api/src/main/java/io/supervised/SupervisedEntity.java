@@ -28,6 +28,11 @@ import java.lang.annotation.Target;
  *
  * <p>It is a definition error to combine this annotation with {@code @Supervised}, or to inject the class without an id. The annotation
  * can also be applied through a stereotype. Subclasses do not inherit it.
+ *
+ * <p>Child names that begin with {@code name/} are reserved for the type. In such a name, a control character or an
+ * unpaired surrogate of the id appears as U+2426 and one further character. If an on-demand bean becomes an entity, its
+ * children retain their names and states, and {@link Supervisor#child} still reaches them, but they are entities only
+ * if their names have the form {@code name/id}.
  */
 @Stereotype // must come first, or Payara 6 does not discover @Supervised beans
 @Supervised(onDemand = true, durability = Durability.EACH_CALL)
@@ -55,10 +60,15 @@ public @interface SupervisedEntity {
   String passivateAfter() default "10m";
 
   /**
-   * The idle time after which a passivated entity is deleted with its state, without being activated. It is measured from the last call,
+   * The idle time after which a passivated entity is deleted with its state. It is measured from the last call,
    * message, task or cron tick, by the nodes' wall clocks, and continues across failovers and restarts. An entity does not expire while it
    * has a reminder or an undelivered message, or within {@link DeliveryPolicy#keyRetention()} of a keyed call. The next call to its id creates a new entity. An entity that was active when it moved
    * or its node stopped can expire later, by a tenth of this time or by a second, whichever is longer.
+   *
+   * <p>The entity is activated for its expiry only if {@link io.supervised.event.EntityEnded} is observed. Restoring a
+   * backup resets the idle time. A new or shorter value, or another key retention, applies to an entity from its next
+   * passivation. If a release lengthens or removes the value, the entity is activated at its original time, and its
+   * idle time starts again.
    *
    * <p>Default: never. Configuration key: {@code supervised.bean.<name>.expire-after}.
    *

@@ -22,6 +22,9 @@ import java.lang.annotation.Target;
  * namespace and cannot list, call or stop the children of another. Messages, events and logs
  * qualify a child's name, as in {@code orders:cart-42}. Children that beans declare belong to the
  * default supervisor, which has no name.
+ *
+ * <p>Supervisors share all configuration, except that {@code supervised.supervisors.<name>.call.deadline} overrides the
+ * default call deadline.
  */
 @Qualifier
 @Documented

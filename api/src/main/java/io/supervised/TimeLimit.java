@@ -29,6 +29,11 @@ import java.lang.annotation.Target;
  * <p>The method must be scheduled, for example by {@link Every} or {@link Cron}, or have {@link Receive} or {@link Undeliverable};
  * otherwise the deployment fails. On a bean class, the annotation applies to all such methods that have none of their own, and to
  * {@linkplain ChildContext#schedule scheduled tasks}. It never applies to the work loop, or to calls and {@link Child#send}, which have a {@link Deadline}.
+ *
+ * <p>Each attempt of a {@link UnitOfWork} has the full limit, and so has a run that an operator starts. The limit uses
+ * real time, also in the test kit. The interrupt ends only the wait for a call to another child, whose method
+ * continues. A reliable message uses up an attempt only if its sender still waits, which it does for
+ * {@code supervised.call.deadline}.
  */
 @Documented
 @Inherited

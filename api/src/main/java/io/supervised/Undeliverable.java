@@ -25,7 +25,9 @@ import java.lang.annotation.Target;
  *
  * <p>The method runs only if the message was certainly not applied. After an attempt whose outcome is unknown, for example because of a
  * timeout or a failover, that requires a later exception from the receiver's {@link Receive} method. Any other failure parks such a
- * message. A message is also parked if no method accepts it.
+ * message, as does a {@link SupervisedException} from that method. After a restart or a move of the sender, the doubt lasts at
+ * least {@code supervised.call.deadline}. A message is also parked if no method accepts it. The calls that the receiver's
+ * handler has made outside a unit of work remain.
  *
  * <p>If the outbox is full for a receiver whose deliveries fail, {@link ChildContext#sendReliably} passes further messages to this method
  * after the commit, with an {@link OutboxFullException} as the cause.

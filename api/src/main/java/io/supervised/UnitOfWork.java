@@ -57,6 +57,30 @@ import java.lang.annotation.Target;
  * These checks are incomplete, and {@link AcceptUnsafe} accepts a single finding.
  *
  * <p>On a type, the annotation applies to all methods.
+ *
+ * <p>An argument of an ordinary bean is a value if it is a supported value, whether or not the allow list has its class. It
+ * is none if it is or refers to a lambda, a proxy, a bean with a normal scope, the instance of a child, an object of the JDK
+ * that is not a common value or collection, an object of an inner class or of a subclass of a JDK class, or more than 1,000
+ * objects. Nor is an object with a transient field or a serial form of its own, unless it has an adapter, because its bytes
+ * could hide a change. The comparison does not cover static fields, or the fields of a bean or an enum constant.
+ *
+ * <p>Each ordinary bean has its own idempotency keys, whose arguments and results must be supported values. They expire
+ * after {@code supervised.bean.supervised-unit-key.expire-after}, by default 24 hours. A key on the method of a participant
+ * protects only that call. A unit that skips such a call as a repetition fails with an {@link IdempotencyConflictException}
+ * if it makes another change, unless it repeats all calls with that key and only adds calls to further entities.
+ *
+ * <p>With {@code @Asynchronous} of Fault Tolerance, each attempt of an ordinary bean is a unit on the other thread, and a
+ * fallback has no unit. Return a completed future, and take no idempotency key. With {@code @Timeout}, at most one such
+ * attempt commits, but one that ends just as its time expires can commit although the caller gets the {@code
+ * TimeoutException}.
+ *
+ * <p>A call in a unit may overtake an earlier asynchronous or one-way call to the same entity. If the order matters, wait
+ * for that call before the unit begins.
+ *
+ * <p>The deployment fails if the method is private or static, has an asynchronous result without {@code @Asynchronous}, or
+ * has a transaction with {@code @Transactional} outside an entity with {@link TransactionalState}. It also fails if an
+ * ordinary bean has the annotation only in an interface, if an entity has it only through a stereotype or on a {@link
+ * Concurrent} method, if the entity cannot take part in units, or if the bean has kept state but is no entity.
  */
 @InterceptorBinding
 @Documented
@@ -76,6 +100,10 @@ public @interface UnitOfWork {
    *
    * <p>If another unit calls the method, that whole unit is not repeated. An interceptor such as {@code @Retry} still
    * repeats the method, and so does the retry of a reminder, a message or a keyed call.
+   *
+   * <p>Such a unit also throws that exception in place of one that advises a retry, such as an {@link OverloadedException},
+   * which is then its cause. A participant cannot make its unit run once, so such a method in a participant fails a unit
+   * that may be repeated.
    *
    * @return false for a method that changes its arguments, or whose arguments other threads change
    */

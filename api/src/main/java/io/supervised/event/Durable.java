@@ -36,6 +36,12 @@ import java.lang.annotation.Target;
  * <p>An ordinary bean can fire the event in its {@link io.supervised.UnitOfWork}. An entity that the unit has called then
  * stores and delivers it; the unit fails if there is none.
  *
+ * <p>The events of different children arrive concurrently, and a repetition can include several events, in the same
+ * order. Calls to the child do not wait for an observer, and an {@link io.supervised.Undeliverable} method does not
+ * receive its events. An observer that runs for more than a minute is reported as a problem. A node that shuts down
+ * waits for its observers for up to {@code supervised.node.child-stop-timeout}. Observers are selected as for
+ * {@link ClusterWide} events.
+ *
  * <p>{@code fire} throws {@link IllegalStateException} outside a child or a unit, or if this node has no matching observer,
  * {@link io.supervised.SerializationException} if the event violates the rules for values, and {@link io.supervised.OutboxFullException} if the
  * child has too many undelivered events. {@code fireAsync} fails.

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param fired when the event was fired, by the clock of the child's node, in whole milliseconds
  * @param number positive, the same in each repetition, and higher than that of every earlier event of the child and of the earlier children of its
  *     name. Numbers have gaps. A projection that stores it can reject the late write of an observer whose node has been evicted.
+ *     After the tombstone of a deleted entity is purged, or a backup is restored, the order relies on the clock alone.
  * @param attempt 1 for the first attempt, and one more after each failure of an observer. An attempt that a crash or a move has interrupted is
  *     repeated under the same number, and an operator's retry starts again at 1.
  */

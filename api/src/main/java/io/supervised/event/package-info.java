@@ -9,6 +9,13 @@
  * <p>A blocked synchronous observer delays only later events; after 10 seconds its stack trace is
  * logged. Above 100,000 queued events, child events are dropped, and above 110,000 node events too.
  * Both cases are logged.
+ *
+ * <p>An observer in a supervised bean must be synchronous, and have the event as its only parameter. After a failover,
+ * a move or a restart, the child receives the node events that it has missed, in order. Its last events can arrive
+ * again, except one whose observer has thrown. After a restart of all nodes with a store, it receives
+ * {@link io.supervised.event.NodeDown} for the former members, and then {@link io.supervised.event.NodeUp} for the new
+ * ones. A node remembers its last 64 changes of membership; of earlier ones, the child receives only the net result.
+ * Each node event costs one write for each child that observes node events.
  */
 @NullMarked
 package io.supervised.event;

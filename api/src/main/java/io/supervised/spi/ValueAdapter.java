@@ -27,6 +27,24 @@ package io.supervised.spi;
  * <p>The node calls both methods before it accepts a value. If one of them throws or returns null, the value is refused with a {@link
  * io.supervised.SerializationException}. The adapter is responsible for the copy being equal to the original.
  *
+ * <p>The built-in adapters use the libraries of the application:
+ *
+ * <ul>
+ *   <li>A {@code JsonValue} of Jakarta JSON Processing is stored as maps, lists and scalars, and is copied with the
+ *       default {@code JsonProvider}.
+ *   <li>A {@code JsonNode} of Jackson 2 or 3, also of a relocated copy, has the same form. Each number keeps its node
+ *       class and digits. A subclass of a standard node needs an adapter of the application.
+ *   <li>A generated protobuf message or a {@code ByteString} is stored as its bytes. The class of the message must be
+ *       allowed, and a message with extensions is refused.
+ *   <li>Guava's immutable lists, sets, maps, bimaps, multisets, multimaps and tables are stored as JDK collections, and
+ *       keep their order and comparator. A table is ordered by row.
+ *   <li>A {@code ByteBuffer} keeps all bytes up to its capacity, its position, limit, mark and byte order. A slice
+ *       becomes an independent buffer.
+ *   <li>A {@code Charset} is stored as its name.
+ *   <li>A {@code Map.Entry} is stored as a map with one entry. The entry of a map arrives as a
+ *       {@code SimpleImmutableEntry}.
+ * </ul>
+ *
  * @param <T> the class that is adapted
  * @param <S> the class that is stored in its place
  */

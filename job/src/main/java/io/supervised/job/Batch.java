@@ -106,7 +106,7 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   }
 
   /**
-   * {@return the committed numbers of jobs} They change together with the jobs, except during a {@link #cancel}.
+   * {@return the committed numbers of jobs} They change in the same commit as the jobs.
    *
    * @throws JobNotActiveException if the batch does not exist
    */
@@ -158,8 +158,9 @@ public final class Batch<I extends @Nullable Object, R extends @Nullable Object>
   }
 
   /**
-   * Cancels all jobs that have not ended, including those that a failed submission has left out. None of them starts once it has
-   * returned, but the numbers of a large batch take a few seconds to show that.
+   * Cancels all jobs that have not ended, including those that a failed submission has left out. Once it has returned, the
+   * batch is done, and none of its jobs starts. The counts and lists of the queue, and the callbacks of single jobs, follow at
+   * about 10,000 jobs per second. The retention of the batch begins after that.
    *
    * @throws JobNotActiveException as for {@link Job#cancel}
    */

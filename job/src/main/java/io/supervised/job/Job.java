@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * commit as a {@linkplain WorkQueue#submit submission} does. A unit does not check at its commit whether a job that it has read
  * has changed.
  *
+ * <p>As a value, it stores only its queue and its id, and needs no entry in the allow list.
+ *
  * @param <R> the result
  */
 public final class Job<R extends @Nullable Object> {
@@ -149,6 +151,9 @@ public final class Job<R extends @Nullable Object> {
    * Lets a failed or cancelled job wait again, with all its attempts. It keeps a start time that has not come. It has no
    * effect on any other job.
    *
+   * <p>It clears the last failure and any backoff, but not the {@linkplain #attempts history}. An expired job gets its time
+   * to start again.
+   *
    * @throws JobNotActiveException as for {@link #cancel}
    */
   public void retry() {
@@ -157,6 +162,8 @@ public final class Job<R extends @Nullable Object> {
 
   /**
    * Moves the start of a job that is scheduled or waits. It has no effect on a job that runs or has ended.
+   *
+   * <p>A job that a node has got ahead of time, because its handler is fast, counts as running.
    *
    * @param start at most 100 years ahead. A past time ends a delay or a backoff.
    * @throws IllegalArgumentException if it is further ahead
@@ -170,6 +177,10 @@ public final class Job<R extends @Nullable Object> {
   /**
    * Has a callback sent once, when the job has ended in any way, or at once if it has. A workflow gets one from
    * {@code Steps.callback}. It runs with the user, the trace and the propagated values of this call, however the job ends.
+   *
+   * <p>The callback is a reliable message, whose receiver checks the roles of that user. If it cannot be delivered, it is
+   * parked at the owner of the queue, {@code supervised-queue/NAME}. A receiver with {@link io.supervised.Creates} methods
+   * is created only by a callback that goes to such a method. Callbacks are equal regardless of their users.
    *
    * @param callback ignored if an equal one waits. It is dropped if its receiver has been deleted or has expired since this
    *     call, unless it goes to a {@link io.supervised.Creates} method. It creates an entity that does not exist yet.

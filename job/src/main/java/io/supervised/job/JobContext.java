@@ -26,6 +26,9 @@ public interface JobContext {
    * attempt. The open transaction and each later one roll back, and a result is discarded, even if the handler catches that
    * exception. The job then goes behind those that have arrived meanwhile.
    *
+   * <p>With {@link JobQueue#keepOrder}, it keeps its place instead. The start of this attempt counts towards the {@link
+   * JobQueue#rate}.
+   *
    * @param delay capped at 100 years; if it is zero or negative, this method returns and the handler continues
    */
   void postpone(Duration delay);

@@ -25,6 +25,12 @@ import java.lang.annotation.Target;
  * asynchronous result. While two releases with different limits run, the lower ones hold.
  *
  * <p>The configuration overrides each member but the name, as in {@code supervised.queue.conversion.per-node=4}.
+ *
+ * <p>An enabled alternative of the handler runs its jobs. Those of an abstract handler are run by the one bean that extends
+ * it without a queue of its own, or else by its only subclass. A subclass with this annotation has its own queue, settings
+ * and limits. A {@code @Dependent} handler gets a new instance for each attempt. A stateless session bean runs in the
+ * container's transaction, but the server does not know the user of the job, so use {@code CallerIdentity}. A handler in a
+ * module of an EAR gets the resources of that module.
  */
 @Stereotype
 @DeclaresHandler(QueueDefinition.Check.class)
@@ -43,7 +49,11 @@ public @interface JobQueue {
    */
   String name() default "";
 
-  /** {@return the number of jobs that may run at once in the cluster, at least 1} The nodes get equal shares of it. */
+  /**
+   * {@return the number of jobs that may run at once in the cluster, at least 1} The nodes get equal shares of it.
+   *
+   * <p>No running job is moved, so a new node gets its share only as the jobs of the others end.
+   */
   int concurrency() default UNLIMITED;
 
   /**
@@ -55,12 +65,20 @@ public @interface JobQueue {
   /**
    * {@return the number of jobs with one {@linkplain WorkQueue#forKey key} that may run at once in the cluster, at least 1}
    * With 1, the jobs of one key and priority start in the order of their arrival.
+   *
+   * <p>The job of a JTA transaction arrives shortly after the commit. Without {@link #keepOrder}, a later job of another
+   * node can therefore pass it, and those from just before a crash arrive in any order. A job whose attempt has failed goes
+   * behind those that arrive before it is due again.
    */
   int perKey() default UNLIMITED;
 
   /**
    * {@return whether a job with a key starts only once all earlier ones of that key have ended} They then also wait for its backoff
    * or postponement, whatever their priorities are. It applies to the jobs that are submitted from then on.
+   *
+   * <p>A job takes its place among those of its key when it is first due. It follows all jobs of that key that committed JTA
+   * transactions had submitted before it, on any node, and the jobs of one transaction or batch keep their order. A job that
+   * has failed for good lets the next one start. A job that is retried or replaced goes to the end of its key.
    */
   boolean keepOrder() default false;
 
@@ -96,6 +114,9 @@ public @interface JobQueue {
   /**
    * {@return how long a job is retained after its end} A failed one is retained for 30 days more. Default:
    * {@code supervised.bean.supervised-job.expire-after}, which is 24 hours.
+   *
+   * <p>No read extends the time, and counts and lists follow within a minute of its end. While two releases declare a
+   * retention, the longer one holds.
    */
   String retention() default "";
 }

@@ -59,6 +59,8 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * it travels as a reliable message, and so exists shortly after the call. Anywhere else, this method returns once the queue
    * has committed the job.
    *
+   * <p>A unit of work finds the jobs that it has submitted itself.
+   *
    * @param id 1 to {@value #MAX_ID_LENGTH} characters
    * @param input copied now; may be null
    * @return the new or the existing job
@@ -204,6 +206,8 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * debounces a job. The new job has the input and the options of the last submission, all its attempts, and another idempotency
    * key. Callbacks and waits for the old job pass to it. A running attempt is not interrupted, but its outcome is ignored, and the
    * new job starts after it.
+   *
+   * <p>A submission that you repeat can run twice. This option overrides {@link #reusingIds}.
    */
   public WorkQueue<I, R> replacing() {
     return with(Existing.REPLACE, terms.lifetime());
@@ -220,6 +224,8 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
   /**
    * {@return this queue with submissions that are cancelled unless they start in time} The failure of such a job says so. A job
    * expires only before its first attempt.
+   *
+   * <p>The time also passes while the queue is paused.
    *
    * @param wait 1 ms to 100 years, from the time at which the job is due
    * @throws IllegalArgumentException if it is out of range

@@ -36,6 +36,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Session beans run as plain CDI beans. Fields with {@code @EJB}, {@code @Resource}, {@code @PersistenceContext} or {@code
  * @PersistenceUnit}, and injected interfaces of a server, get the bean of their type. Without such a bean, an interface gets a placeholder
  * that throws {@link IllegalStateException} when it is used.
+ *
+ * <p>Each cluster has a unique name, and uses loopback ports from 12000 to 16799, also in a Kubernetes pod. It sets
+ * {@code supervised.transport.insecure=true}, so that a test writes no secret into the home directory, and allows an
+ * in-process database. Unless {@link #settings()} names a store, the data is in memory. The state of a
+ * {@link io.supervised.TransactionalState} bean is then only replicated, and jobs and workflows follow the JTA
+ * transactions of the test without a database.
+ *
+ * <p>Each {@link io.supervised.UnitOfWork} is rolled back when its method first returns, and is repeated. A unit that
+ * has changed an argument therefore throws {@link io.supervised.UnitAbortedException}. A unit is spared if it runs
+ * once, runs during the start of its node, or has used a third of its deadline.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -95,6 +95,8 @@ public final class TestCluster {
    * tasks, passivation, expiry and the timeouts of {@code await}, also those that are set meanwhile. Work that is due at the same instant runs
    * in any order. Deadlines, leases and restart delays use real time. Each step takes a few milliseconds; {@link #advanceTime} skips a long period at once.
    *
+   * <p>A read of {@code await} or {@code watch} that has failed is repeated in real time.
+   *
    * @param time zero to 100 years
    * @throws IllegalArgumentException if the time is out of range
    * @throws AssertionError if a call or the work of one instant is still in progress after a minute

@@ -34,6 +34,10 @@ public interface Steps {
    * Runs a step at least once, and records its result. After a failover it runs again with the same key. The step
    * occupies a thread and has no time limit, so it must set its own I/O timeouts.
    *
+   * <p>If the node refuses a call of the body with a plain {@link io.supervised.NotExecutedException}, or because of
+   * overload, low memory or an outage, the step begins again within 30 seconds, for as long as the cause lasts. An {@link
+   * io.supervised.OutcomeUnknownException} uses up an attempt. Steps share no request scope.
+   *
    * @param <T> the result
    * @param name of the step
    * @param retry applies to every exception of the body but {@link WorkflowFailure}, also if a future wraps it. A
@@ -169,6 +173,9 @@ public interface Steps {
    * and the run ends after them. Once one of them has reached an operation, a cancellation has no effect. If a clean-up
    * fails, the run is {@link WorkflowStatus#STUCK}, and tries it again when it is resumed; its outcome stays the same.
    * A run that a bug has made stuck runs its clean-ups only after it is resumed or cancelled.
+   *
+   * <p>To tolerate a failure, catch it within the clean-up. To release something before the end, add an ordinary step with
+   * another name, set a local flag after it, and let the clean-up test that flag.
    *
    * @param cleanUp has its effects in steps, as {@code run} does, and registers no further code
    */

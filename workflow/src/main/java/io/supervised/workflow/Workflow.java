@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The subclass keeps no data in fields. If it has a {@link io.supervised.DeliveryPolicy}, that must set
  * {@code maxAttempts = 1}.
  *
+ * <p>The allow list of values includes the nested classes of the subclass, the types of its signals, and the result types of
+ * its lambdas and injected beans.
+ *
  * @param <I> the input of a run
  * @param <R> its result
  */

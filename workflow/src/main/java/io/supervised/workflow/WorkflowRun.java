@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Every operation fails with {@link io.supervised.CallDeniedException} unless the user satisfies
  * the security annotations of both the workflow's class and its method {@code run}.
  *
+ * <p>{@code @PermitAll} on a subclass does not open a method {@code run} that it inherits from a restricted class.
+ *
  * @param <I> the input
  * @param <R> the result
  */
@@ -116,6 +118,16 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
    * effect on a run that already compensates or {@linkplain Steps#onEnd cleans up}, that an earlier signal ends, or
    * that ends during this call. A run also completes if the running step is its last one and it has registered no
    * compensation. This method waits for a running {@linkplain Steps#unit unit}.
+   *
+   * <p>The cancellation takes the place of the first operation of {@code run} that has not ended. A running attempt ends
+   * first. If it succeeds, the code continues up to the next operation, and so registers its compensation. A step that waits
+   * for its next attempt is not attempted again, but one that was due at a crash, or that a stop has interrupted, is
+   * attempted once more. Compensations and clean-ups run with their retries and waits.
+   *
+   * <p>An {@code await} still takes a signal that was sent before this call, if the run reaches it without another step or
+   * sleep. A later signal reaches only compensations and clean-ups. A cancellation by an operator, or one that arrives just
+   * as the run reaches a unit, may be accepted only after further steps, so the run can complete. A repeated cancellation
+   * succeeds, and has no effect.
    *
    * @throws RunNotActiveException if the run does not exist, or has ended in another way
    * @throws IllegalStateException in the JTA transaction that starts the run

@@ -22,7 +22,7 @@
  * <p>To follow a behaviour, read these classes in order:
  *
  * <ul>
- *   <li>The end of background work (docs/reference/background-work.md): {@code child.WorkEnd},
+ *   <li>The end of background work (docs/guides/background-work.md): {@code child.WorkEnd},
  *       {@code activation.ActivationEnd}, {@code activation.LimitedRun}, {@code activation.LoopCheckpoints},
  *       {@code executor.InterruptibleWork}.
  *   <li>Threads of background work, {@code maxConcurrent}: {@code executor.ChildThreads},

@@ -19,7 +19,7 @@
  *   <li>Unique values (docs/internals/design/entities.md#unique-values): {@code unique.UniqueKeys},
  *       {@code unique.ClaimingCall}, {@code unique.UniqueValues}, {@code unique.ValueCheck},
  *       {@code unique.ClusterClaims}, {@code unique.SegmentClaims}, {@code unique.DuplicateSearch}.
- *   <li>Units of work (docs/internals/design/entities.md#units-of-work): {@code unit.UnitProtocol},
+ *   <li>Units of work (docs/internals/design/units.md): {@code unit.UnitProtocol},
  *       {@code unit.UnitRoles}, {@code unit.Coordinator}, {@code unit.Retries}, {@code unit.UnitScope},
  *       {@code unit.JoiningFilter}, {@code unit.Participant}, {@code mailbox.Reservation}, {@code commit.UnitLock},
  *       {@code unit.Decisions}, {@code unit.ChildUnits}, {@code unit.BeanUnit}, {@code unit.OptimisticReads},

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Reads the documentation's table of supervision outcomes. */
 final class SupervisionTable {
 
-  private static final Path DOCUMENT = Path.of("../docs/reference/behaviour/supervision.md");
+  private static final Path DOCUMENT = Path.of("../docs/guides/supervision.md");
   private static final String HEAD = "| Event | Permanent | Transient | Temporary |";
 
   private SupervisionTable() {}

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Carries out each row of the table in docs/reference/behaviour/supervision.md, with a child of each type on node b of two. */
+/** Carries out each row of the table in docs/guides/supervision.md, with a child of each type on node b of two. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:crashes")
 @Tag("nodes")

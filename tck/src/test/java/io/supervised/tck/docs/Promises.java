@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 /**
  * The promises of the documentation, and the tests that name them, both as text.
  *
- * @param page the document, with a row for each promise and a generated table of tests between two marks
- * @param ids of the promises, in the order of the page
+ * @param page the page for contributors, with a generated table of tests between two marks
+ * @param ids of the promises, in the order of the guarantees in the manual
  * @param tests the classes that name each id, whether there is such a promise or not
  */
 public record Promises(String page, Set<String> ids, SortedMap<String, SortedSet<String>> tests) {
 
-  private static final Path PAGE =
-      Documents.ROOT.resolve(Path.of("docs", "reference", "guarantees.md"));
+  private static final Path GUARANTEES = Documents.ROOT.resolve("docs/reference/guarantees.md");
+  private static final Path PAGE = Documents.ROOT.resolve("docs/internals/guarantee-tests.md");
   private static final Pattern ROW = Pattern.compile("^\\| `([a-z-]+)` \\|", Pattern.MULTILINE);
   private static final Pattern NAMED =
       Pattern.compile("@(?:Proves\\(\\s*\"|Tag\\(\"proves:)([^\":]*)");
@@ -34,9 +34,7 @@ public record Promises(String page, Set<String> ids, SortedMap<String, SortedSet
   public static Promises read() throws IOException {
     String page = Files.readString(PAGE);
     Set<String> ids = new LinkedHashSet<>();
-    ROW.matcher(page.substring(0, page.indexOf(BEGIN)))
-        .results()
-        .forEach(row -> ids.add(row.group(1)));
+    ROW.matcher(Files.readString(GUARANTEES)).results().forEach(row -> ids.add(row.group(1)));
     SortedMap<String, SortedSet<String>> tests = new TreeMap<>();
     for (Path source : Sources.all()) {
       String test = source.getFileName().toString().replace(".java", "");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Each promise in docs/reference/guarantees.md is shown by tests, and the page says by which. */
+/** Each promise in docs/reference/guarantees.md is shown by tests, and docs/internals/guarantee-tests.md says by which. */
 class PromisesTest {
 
   private static final String WRITE = "promises.write";
@@ -30,7 +30,7 @@ class PromisesTest {
       promises.write();
     } else {
       assertThat(promises.upToDate())
-          .as("docs/reference/guarantees.md is out of date; this writes its table: %s", COMMAND)
+          .as("docs/internals/guarantee-tests.md is out of date; this writes it: %s", COMMAND)
           .isEqualTo(promises.page());
     }
   }

@@ -30,9 +30,9 @@ class TablesTest {
       others.addAll(matches("class (\\w+) extends (?!NotExecuted|Runtime)\\w+Exception", source));
     }
 
-    assertThat(firstColumn("reference/behaviour/calls.md", "| Exception | Action |"))
+    assertThat(firstColumn("guides/calls.md", "| Exception | Action |"))
         .containsExactlyInAnyOrderElementsOf(notExecuted);
-    assertThat(firstColumn("reference/behaviour/calls.md", "| Exception | Executed | Action |"))
+    assertThat(firstColumn("guides/calls.md", "| Exception | Executed | Action |"))
         .containsExactlyInAnyOrderElementsOf(others);
   }
 

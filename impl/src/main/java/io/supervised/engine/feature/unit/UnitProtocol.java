@@ -3,7 +3,7 @@ package io.supervised.engine.feature.unit;
 import io.supervised.engine.child.unit.Verdict;
 
 /**
- * The rules of units of work, as pure functions. See docs/internals/design/entities.md.
+ * The rules of units of work, as pure functions. See docs/internals/design/units.md.
  *
  * <pre>{@code
  * coordinator:  RUNNING --- the method returns ---> DECIDING --- write acknowledged ---> COMMITTED --- all applied ---> forgotten
