@@ -1,125 +1,95 @@
-"""MkDocs hooks that make a site of the repository's Markdown, in which each file keeps its path."""
+"""Collects the repository's Markdown, and all that its links reach, in target/site-pages, from which mdBook builds the site.
+
+Each page and picture keeps its path. Any other file or folder is shown by a page below "sources".
+"""
 
 import posixpath
 import re
-import string
-from collections import Counter
+import shutil
+import sys
 from pathlib import Path
 
-from markdown import Extension
-from mkdocs.exceptions import PluginError
-from mkdocs.structure.files import File, InclusionLevel
-
 ROOT = Path(__file__).resolve().parents[2]
+PAGES = ROOT / "target/site-pages"
+PACKAGES = ROOT / "target/reports/apidocs/element-list"
 CONTENTS = "docs/README.md"
-JAVADOC = ROOT / "target/reports/apidocs"
-PICTURES = {".gif", ".jpg", ".png", ".svg"}
-LINK = re.compile(r"\[([^\]]*)\]\(([^)#\s]+)[^)]*\)")
-
-# How often each anchor has occurred on the current page
-anchors = Counter()
+PICTURES = (".gif", ".jpg", ".png", ".svg")
+LINK = re.compile(r"\[([^\]]*)\]\(([^)#\s]+)([^)]*)\)")
 
 
-class SourcePage(File):
-    """Shows a source file or a folder. It has the path of its subject, so MkDocs resolves the links to it."""
-
-    def __init__(self, path, config):
-        super().__init__(path, None, config.site_dir, False, dest_uri=f"{path}.html", inclusion=InclusionLevel.NOT_IN_NAV)
-        source = ROOT / path
-        if source.is_dir():
-            names = sorted(entry.name for entry in source.iterdir() if entry.name != "target" and entry.name[0] != ".")
-            body = "\n".join(f"* [`{name}`]({source.name}/{name})" for name in names)
-        else:
-            body = f"``````{source.suffix[1:] or 'text'}\n{source.read_text('utf-8').rstrip()}\n``````"
-        self.content_string = f"---\nsearch: {{exclude: true}}\n---\n# {source.name}\n\n`{path}`\n\n{body}\n"
-
-    def is_documentation_page(self):
-        return True
-
-
-class JavadocFile(File):
-    """Is copied unchanged, even if it is Markdown, as the licences of Javadoc's scripts are."""
-
-    def __init__(self, source, config):
-        super().__init__(f"javadoc/{source.relative_to(JAVADOC).as_posix()}", None, config.site_dir, False)
-        self.abs_src_path = str(source)
-
-    def is_documentation_page(self):
-        return False
-
-
-class PunctuationEscapes(Extension):
-    """Lets a backslash escape each punctuation mark, as in CommonMark."""
-
-    def extendMarkdown(self, md):
-        md.ESCAPED_CHARS = list(string.punctuation)
-
-
-def on_config(config):
-    config.markdown_extensions.append(PunctuationEscapes())
-    config.mdx_configs["toc"]["slugify"] = anchor
-    # This page would need the address of the site.
-    config.theme.static_templates.discard("404.html")
-
-
-def on_files(files, config):
-    pages = [page.relative_to(ROOT).as_posix() for page in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])]
-    add_with_targets(pages, files, config)
-    add_javadoc(files, config)
+def main():
+    if not PACKAGES.exists():
+        sys.exit(f"{PACKAGES.parent} has no Javadoc. Run .ci/build-site.")
+    shutil.rmtree(PAGES, ignore_errors=True)
+    paths = collect(page.relative_to(ROOT).as_posix() for page in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]))
 
     listed = places_in_contents()
-    # A page below docs gets no place here, so that MkDocs reports it if the contents omit it.
-    others = [
-        page.src_uri
-        for page in files.documentation_pages()
-        if page.src_uri.endswith(".md") and page.src_uri not in ("README.md", *listed) and not page.src_uri.startswith("docs/")
-    ]
-    config.nav = [
-        {"Home": "README.md"},
-        {"Contents": CONTENTS},
-        *sections(listed),
-        {"Javadoc": "javadoc/index.html"},
-        {"Project": others},
-    ]
+    others = [path for path in paths if path.endswith(".md") and path not in ("README.md", CONTENTS, *listed)]
+    problems = [f"{CONTENTS} does not list {path}." for path in others if path.startswith("docs/")]
+    problems += [f"{CONTENTS} lists {path}, which does not exist." for path in listed if path not in paths]
+    if problems:
+        sys.exit("\n".join(problems))
+
+    navigation = sections(listed)
+    navigation.setdefault("Reference", {})["javadoc.md"] = "Javadoc"
+    navigation["Project"] = {path: title_of(path) for path in others}
+    navigation["Project"]["Source files"] = {place_of(path): f"`{path}`" for path in sorted(paths) if place_of(path) != path}
+    write("javadoc.md", javadoc_page())
+    write("SUMMARY.md", "\n".join(summary(navigation)))
 
 
-def on_page_markdown(markdown, page, **_):
-    anchors.clear()
-    # The search puts the pages for users first.
-    if page.file.src_uri.startswith(("docs/internals/", "CHANGELOG.md", "CONTRIBUTING.md")):
-        page.meta["search"] = {"boost": 0.3}
+def collect(roots):
+    """Writes the given pages and all that their links reach, and returns the paths. A missing target is left to the link checker."""
+    paths = list(roots)
 
+    def follow(page, link):
+        if link[2].startswith("/"):
+            sys.exit(f"{page} has the absolute link {link[2]}. Use a relative one.")
+        target = resolve(page, link[2])
+        if target.startswith("..") or not (ROOT / target).exists():
+            return link[0]
+        if target not in paths:
+            paths.append(target)
+        return f"[{link[1]}]({posixpath.relpath(PAGES / place_of(target), (PAGES / place_of(page)).parent)}{link[3]})"
 
-def anchor(heading, _separator):
-    """Returns the anchor that a repository host gives a heading."""
-    name = re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
-    anchors[name] += 1
-    return name if anchors[name] == 1 else f"{name}-{anchors[name] - 1}"
-
-
-def add_with_targets(paths, files, config):
-    """Adds the given files and all that their links reach. MkDocs reports a target that is missing."""
-    pending = list(paths)
-    while pending:
-        path = pending.pop(0)
+    # The list grows while it is read.
+    for path in paths:
         source = ROOT / path
-        if path in files.src_uris or path.startswith(("..", "/")) or not source.exists():
-            continue
-        if source.suffix == ".md" or source.suffix in PICTURES:
-            file = File(path, str(ROOT), config.site_dir, False)
+        heading = f"# `{source.name}`\n\n`{path}`\n\n"
+        if path.endswith(PICTURES):
+            (PAGES / path).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(source, PAGES / path)
+        elif source.is_dir() or path.endswith(".md"):
+            text = heading + listing(source) if source.is_dir() else source.read_text("utf-8")
+            write(place_of(path), LINK.sub(lambda link: follow(path, link), text))
         else:
-            file = SourcePage(path, config)
-        files.append(file)
-        if file.is_documentation_page():
-            pending += [resolve(path, link[2]) for link in LINK.finditer(file.content_string)]
+            write(place_of(path), f"{heading}``````{source.suffix[1:] or 'text'}\n{source.read_text('utf-8').rstrip()}\n``````")
+    return paths
 
 
-def add_javadoc(files, config):
-    if not (JAVADOC / "index.html").exists():
-        raise PluginError(f"{JAVADOC} has no Javadoc. Run .ci/build-site.")
-    for source in JAVADOC.rglob("*"):
-        if source.is_file():
-            files.append(JavadocFile(source, config))
+def place_of(path):
+    return path if path.endswith((".md", *PICTURES)) else f"sources/{path}.md"
+
+
+def title_of(path):
+    heading = re.search(r"^# (.*)", (ROOT / path).read_text("utf-8"), re.MULTILINE)
+    return heading[1] if heading else path
+
+
+def listing(folder):
+    names = sorted(entry.name for entry in folder.iterdir() if entry.name != "target" and entry.name[0] != ".")
+    return "\n".join(f"* [`{name}`]({folder.name}/{name})" for name in names)
+
+
+def javadoc_page():
+    """Returns the page that leads to the Javadoc, because the navigation of mdBook can name only Markdown."""
+    links = [f"* [`{name}`](javadoc/{name.replace('.', '/')}/package-summary.html)" for name in PACKAGES.read_text("utf-8").split()]
+    return "\n".join(["# Javadoc", "", "The [Javadoc](javadoc/index.html) has a search of its own, and covers these packages:", "", *links])
+
+
+def write(path, text):
+    (PAGES / path).parent.mkdir(parents=True, exist_ok=True)
+    (PAGES / path).write_text(text + "\n", "utf-8")
 
 
 def resolve(page, target):
@@ -156,8 +126,25 @@ def sections(places):
         for name in [*headings, *subfolders[len(headings) - 1 :]]:
             section = section.setdefault(name, {})
         section[path] = title
-    return entries(tree)
+    return tree
 
 
-def entries(section):
-    return [{key: entries(value)} if isinstance(value, dict) else {value: key} for key, value in section.items()]
+def summary(navigation):
+    yield "# Summary\n\n[Home](README.md)"
+    yield f"[Contents]({CONTENTS})"
+    for name, section in navigation.items():
+        yield f"\n# {name}\n"
+        yield from entries(section, "")
+
+
+def entries(section, indent):
+    for key, value in section.items():
+        if isinstance(value, dict):
+            yield f"{indent}- [{key}]()"
+            yield from entries(value, indent + "  ")
+        else:
+            yield f"{indent}- [{value}]({key})"
+
+
+if __name__ == "__main__":
+    main()
