@@ -50,7 +50,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- Infinispan and smallrye-config each bring a different one -->
-    <smallrye-common.version>2.22.1</smallrye-common.version>
+    <smallrye-common.version>2.22.2</smallrye-common.version>
 
     <!-- what runs and tests it -->
     <weld.version>5.1.7.Final</weld.version>
@@ -408,7 +408,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>

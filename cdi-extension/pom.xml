@@ -241,7 +241,7 @@
     <dependency>
       <groupId>org.hibernate.validator</groupId>
       <artifactId>hibernate-validator</artifactId>
-      <version>8.0.3.Final</version>
+      <version>8.0.6.Final</version>
       <scope>test</scope>
     </dependency>
     <!-- the libraries that have built-in value adapters -->

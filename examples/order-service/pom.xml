@@ -28,7 +28,7 @@
       <dependency>
         <groupId>org.glassfish.jersey</groupId>
         <artifactId>jersey-bom</artifactId>
-        <version>3.1.11</version>
+        <version>3.1.12</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
