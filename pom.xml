@@ -435,6 +435,16 @@
               <goals>
                 <goal>jar</goal>
               </goals>
+              <configuration>
+                <!-- uses the class path, because not every dependency is a valid module -->
+                <legacyMode>true</legacyMode>
+                <!-- the compiler and the site check the comments of the API; an internal one must not prevent a release -->
+                <doclint>none</doclint>
+                <failOnWarnings>false</failOnWarnings>
+                <sourceFileExcludes>
+                  <exclude>**/*_$*.java</exclude>
+                </sourceFileExcludes>
+              </configuration>
             </execution>
           </executions>
         </plugin>
@@ -781,7 +791,7 @@
         <server-tests.phase>integration-test</server-tests.phase>
       </properties>
     </profile>
-    <!-- mvn install -P library -pl bom,lock,workflow,job,junit,examples/archetype -am: the jars for applications, with their sources and the Javadoc of the API, and the archetype -->
+    <!-- mvn install -P library -pl bom,lock,workflow,job,junit,examples/archetype -am: the jars for applications, with their sources and the Javadoc of their APIs, and the archetype -->
     <profile>
       <id>library</id>
       <modules>
@@ -794,6 +804,9 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
           </plugin>
         </plugins>
       </build>
@@ -896,16 +909,6 @@
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <configuration>
-              <!-- uses the class path, because not every dependency is a valid module -->
-              <legacyMode>true</legacyMode>
-              <!-- the compiler checks the comments of the API; an internal one must not prevent a release -->
-              <doclint>none</doclint>
-              <failOnWarnings>false</failOnWarnings>
-              <sourceFileExcludes>
-                <exclude>**/*_$*.java</exclude>
-              </sourceFileExcludes>
-            </configuration>
           </plugin>
         </plugins>
       </build>

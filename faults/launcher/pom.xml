@@ -20,4 +20,14 @@
       <artifactId>jspecify</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>library</id>
+      <properties>
+        <!-- applications use no class of this module, so only a release takes the time for its Javadoc -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>
