@@ -21,7 +21,10 @@ public final class QuarkusProject {
       System.getProperty("supervised.tck.quarkus-version", "3.33.2");
 
   /** The example is also tested on this version, with the BOM of the Quarkus platform. */
-  static final String NEWEST_VERSION = "3.40.2.1";
+  static final String EXAMPLE_VERSION = "3.40.2.1";
+
+  /** The newest version that is tested, with the BOM of the Quarkus platform and no extension but Quarkus REST. */
+  static final String NEWEST_VERSION = "4.0.2.1";
 
   private static final Path EXAMPLE = Path.of("../examples/quarkus");
 
@@ -78,8 +81,13 @@ public final class QuarkusProject {
         .replaceFirst("(?<=<quarkus.version>)[^<]+", version)
         .replaceFirst(
             "io\\.quarkus(?=</groupId>\\s*<artifactId>quarkus-bom<)",
-            version.equals(NEWEST_VERSION) ? "io.quarkus.platform" : "io.quarkus")
+            version.equals(EXAMPLE_VERSION) || version.equals(NEWEST_VERSION)
+                ? "io.quarkus.platform"
+                : "io.quarkus")
         .replace("\n  </dependencies>", jars + "</dependencies>");
+    if (version.equals(NEWEST_VERSION)) {
+      pom = pom.replace("quarkus-rest-jackson", "quarkus-rest");
+    }
     return new QuarkusProject(Files.writeString(folder.resolve("pom.xml"), pom));
   }
 

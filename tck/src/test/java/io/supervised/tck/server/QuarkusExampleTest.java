@@ -42,7 +42,7 @@ class QuarkusExampleTest {
   private Path folder;
 
   static List<String> versions() {
-    return List.of(QuarkusProject.VERSION, QuarkusProject.NEWEST_VERSION);
+    return List.of(QuarkusProject.VERSION, QuarkusProject.EXAMPLE_VERSION);
   }
 
   @AfterEach
