@@ -1,9 +1,13 @@
 package io.supervised.engine;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -20,6 +24,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
 import java.io.IOException;
@@ -158,6 +164,20 @@ class ArchitectureTest {
       .should()
       .dependOnClassesThat()
       .haveNameMatching("java\\.sql\\.(Connection|.*Statement|ResultSet)");
+
+  /**
+   * Code asks its {@code Dialect} for SQL. Without the subclasses and the names, it has nothing to compare one with. Only the command that prints the
+   * schema takes a name, from its user.
+   */
+  @ArchTest
+  static final ArchRule only_dialects_tell_databases_apart = noClasses()
+      .that(not(assignableTo(Dialect.class)).and(not(equivalentTo(DialectName.class))))
+      .should()
+      .dependOnClassesThat(assignableTo(Dialect.class).and(not(equivalentTo(Dialect.class))))
+      .orShould()
+      .accessTargetWhere(targetOwner(equivalentTo(DialectName.class)).and(not(name("dialect"))))
+      .orShould()
+      .accessTargetWhere(targetOwner(equivalentTo(Dialect.class)).and(nameMatching("equals|getClass")));
 
   /** The plain word, which is no part of the name of a class or a package. */
   private static final String WORD = "(?<![.\\w-])workflows?(?![\\w-]|\\.\\w)";

@@ -2,11 +2,12 @@ package io.supervised.engine.jdbc;
 
 import io.supervised.engine.base.reflect.Reflection;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the transactions on a borrowed connection the isolation level READ COMMITTED, and has the server end one that stays idle, so that a frozen
@@ -17,7 +18,9 @@ public final class BoundedTransactions implements AutoCloseable {
   private final Connection connection;
   private int previousIsolation = Connection.TRANSACTION_READ_COMMITTED;
   private int isolation = previousIsolation;
-  private long previousTimeout = -1;
+
+  /** The statement that restores the idle limit of the session, once that may have changed. */
+  private @Nullable String idleRestoration;
 
   public BoundedTransactions(Connection connection) {
     this.connection = connection;
@@ -34,23 +37,18 @@ public final class BoundedTransactions implements AutoCloseable {
   }
 
   private Connection begin(Duration maxIdle, int level, String levelName) throws SQLException {
-    Dialect product = Dialect.of(connection);
-    if (product == Dialect.POSTGRESQL) {
-      // behind PgBouncer, a setting of the session would reach other clients
-      return beginningEachWith("SET TRANSACTION ISOLATION LEVEL " + levelName + ";"
-          + " SET LOCAL idle_in_transaction_session_timeout = "
-          + Math.min(Integer.MAX_VALUE, maxIdle.toMillis()));
+    Dialect dialect = Dialect.of(connection);
+    Optional<String> settings = dialect.transactionSettings(levelName, maxIdle);
+    if (settings.isPresent()) {
+      return beginningEachWith(settings.get());
     }
     previousIsolation = connection.getTransactionIsolation();
     isolation = level;
     connection.setTransactionIsolation(level);
-    if (product == Dialect.MARIADB) {
-      try (Statement query = connection.createStatement();
-          ResultSet row = query.executeQuery("SELECT @@idle_transaction_timeout")) {
-        previousTimeout = row.next() ? row.getLong(1) : 0;
-      }
-      Statements.execute(
-          connection, "SET idle_transaction_timeout = " + Math.max(1, maxIdle.toSeconds()));
+    Optional<SessionSetting> idle = dialect.idleSeconds();
+    if (idle.isPresent()) {
+      idleRestoration = idle.get().restoration(connection, 0);
+      idle.get().set(connection, Math.max(1, maxIdle.toSeconds()));
     }
     return connection;
   }
@@ -72,8 +70,8 @@ public final class BoundedTransactions implements AutoCloseable {
   public void close() {
     try {
       connection.rollback();
-      if (previousTimeout >= 0) {
-        Statements.execute(connection, "SET idle_transaction_timeout = " + previousTimeout);
+      if (idleRestoration != null) {
+        Statements.execute(connection, idleRestoration);
       }
       if (previousIsolation != isolation) {
         connection.setTransactionIsolation(previousIsolation);

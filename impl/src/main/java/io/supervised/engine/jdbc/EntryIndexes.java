@@ -1,15 +1,13 @@
 package io.supervised.engine.jdbc;
 
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -26,19 +24,11 @@ public final class EntryIndexes {
       "due_at NUMERIC(19)",
       "round_no NUMERIC(19)");
 
-  private record Index(String name, String columns) {
+  record Index(String name, String columns) {
 
-    /** PostgreSQL leaves out the states, which are most of the writes. MariaDB and MySQL always build online. */
-    String create(Dialect dialect, boolean online) {
-      boolean postgres = dialect == Dialect.POSTGRESQL;
-      return "CREATE INDEX " + (postgres && online ? "CONCURRENTLY " : "") + name
-          + " ON supervised_entry (cluster_name, status, " + columns + ")"
-          + switch (dialect) {
-            case POSTGRESQL -> " WHERE status < 2";
-            case ORACLE -> online ? " ONLINE" : "";
-            case SQLSERVER -> online ? " WITH (ONLINE = ON)" : "";
-            default -> "";
-          };
+    /** What follows {@code CREATE INDEX} on all databases. */
+    String definition() {
+      return name + " ON supervised_entry (cluster_name, status, " + columns + ")";
     }
   }
 
@@ -47,68 +37,22 @@ public final class EntryIndexes {
       new Index("supervised_entry_bean", "bean_hash, supervisor_hash, type_hash"),
       new Index("supervised_entry_round", "round_no"));
 
-  /**
-   * Finds the states that lack terms in {@link Tables#INDEX}. On other databases than PostgreSQL, the index by bean has the states. The status
-   * must not be a column: PostgreSQL drops a condition that the predicate implies, and could then not seek by the later columns.
-   */
-  private static final String OF_STATES =
-      "CREATE INDEX %ssupervised_entry_states ON supervised_entry"
-          + " (cluster_name, bean_hash, supervisor_hash) WHERE status = 2";
-
-  /** The error codes of the editions that cannot build an index online. */
-  private static final Map<Dialect, Integer> NO_ONLINE_BUILD =
-      Map.of(Dialect.ORACLE, 439, Dialect.SQLSERVER, 1712);
-
   private EntryIndexes() {}
 
   /** The statements that index a new table, or with {@code upgrade}, that add the columns and indexes to a table that is in use. */
   public static String script(Dialect dialect, boolean upgrade) {
     return alter(dialect, upgrade ? COLUMNS : List.of()).stream()
-            .map(ddl -> BriefLockWait.script(dialect, ddl))
+            .map(dialect::scriptWithBriefWait)
             .collect(Collectors.joining())
         + INDEXES.stream()
-            .map(index -> index.create(dialect, upgrade))
-            .map(ddl -> upgrade && blocksWhileWaiting(dialect)
-                ? BriefLockWait.script(dialect, ddl)
-                : ddl + ";\n")
+            .map(index -> upgrade ? dialect.scriptToAddIndex(index) : dialect.createIndex(index, false) + ";\n")
             .collect(Collectors.joining());
   }
 
-  /** The statements that only applications with indexed fields need; {@code online} as for {@link #script}. */
-  public static String scriptForQueries(Dialect dialect, boolean online) {
-    return (dialect.hasIndexTable() ? Tables.INDEX.script(dialect) : "")
-        + (dialect == Dialect.POSTGRESQL
-            ? OF_STATES.formatted(online ? "CONCURRENTLY " : "") + ";\n"
-                + SummarySchema.script(online)
-            : "");
-  }
-
-  /** Creates the index of {@link #scriptForQueries} if it is missing. */
-  public static void createForQueries(Connection connection) throws SQLException {
-    if (Dialect.of(connection) == Dialect.POSTGRESQL
-        && !usable(connection, Dialect.POSTGRESQL).contains("supervised_entry_states")) {
-      Statements.execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS supervised_entry_states");
-      Statements.execute(connection, OF_STATES.formatted("CONCURRENTLY "));
-    }
-  }
-
-  /** A concurrent build of PostgreSQL waits for all older transactions, but no write queues behind it. A timeout would only discard its work. */
-  private static boolean blocksWhileWaiting(Dialect dialect) {
-    return dialect != Dialect.POSTGRESQL;
-  }
-
-  /** Standard SQL adds one column in each statement. */
   private static List<String> alter(Dialect dialect, List<String> columns) {
-    String add = "ALTER TABLE supervised_entry ADD ";
-    if (dialect == Dialect.STANDARD || columns.isEmpty()) {
-      return columns.stream().map(column -> add + column).toList();
-    }
-    return List.of(add
-        + switch (dialect) {
-          case POSTGRESQL -> String.join(", ADD ", columns);
-          case SQLSERVER -> String.join(", ", columns);
-          default -> "(" + String.join(", ", columns) + ")";
-        });
+    return columns.isEmpty()
+        ? List.of()
+        : dialect.addedColumns(columns).stream().map(added -> "ALTER TABLE supervised_entry ADD " + added).toList();
   }
 
   /** Causes no error in the database's log if the columns are missing, and works in a transaction. */
@@ -131,55 +75,35 @@ public final class EntryIndexes {
 
   /** Adds the columns if they are missing. Waits only briefly for the lock, since all writes queue behind the statement. */
   public static void addColumns(Connection connection) throws SQLException {
-    for (String ddl : alter(Dialect.of(connection), missingColumns(connection))) {
-      BriefLockWait.execute(connection, ddl);
+    Dialect dialect = Dialect.of(connection);
+    for (String ddl : alter(dialect, missingColumns(connection))) {
+      dialect.executeWithBriefWait(connection, ddl);
     }
   }
 
   /** Creates the missing indexes, without blocking writes where the database allows that. */
   public static void create(Connection connection) throws SQLException {
     Dialect dialect = Dialect.of(connection);
-    Set<String> usable = usable(connection, dialect);
+    List<String> usable = dialect.usableIndexes(connection);
     for (Index index : INDEXES) {
-      if (usable.contains(index.name())) {
-        continue;
-      }
-      if (blocksWhileWaiting(dialect)) {
-        build(connection, dialect, index);
-      } else { // an interrupted build leaves an invalid index
-        Statements.execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + index.name());
-        Statements.execute(connection, index.create(dialect, true));
+      if (!usable.contains(index.name())) {
+        dialect.addIndex(connection, index);
       }
     }
   }
 
-  private static void build(Connection connection, Dialect dialect, Index index)
-      throws SQLException {
-    try {
-      BriefLockWait.execute(connection, index.create(dialect, true));
-    } catch (SQLException failed) {
-      if (!Objects.equals(NO_ONLINE_BUILD.get(dialect), failed.getErrorCode())) {
-        throw failed;
-      }
-      JdbcLog.LOG.offlineBuild(index.name());
-      BriefLockWait.execute(connection, index.create(dialect, false));
-    }
+  /** A concurrent build of PostgreSQL waits for all older transactions, but no write queues behind it. A timeout would only discard its work. */
+  static void buildConcurrently(Connection connection, String name, String create) throws SQLException {
+    // an interrupted build leaves an invalid index
+    Statements.execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + name);
+    Statements.execute(connection, create);
   }
 
-  private static Set<String> usable(Connection connection, Dialect dialect) throws SQLException {
-    DatabaseMetaData database = connection.getMetaData();
-    String table = database.storesUpperCaseIdentifiers() ? "SUPERVISED_ENTRY" : "supervised_entry";
-    Set<String> names = new HashSet<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet indexes = dialect == Dialect.POSTGRESQL
-            ? statement.executeQuery("SELECT relname AS index_name FROM pg_index"
-                + " JOIN pg_class ON pg_class.oid = indexrelid"
-                + " WHERE indrelid = 'supervised_entry'::regclass AND indisvalid")
-            : database.getIndexInfo(
-                connection.getCatalog(), connection.getSchema(), table, false, true)) {
-      while (indexes.next()) {
-        names.add(String.valueOf(indexes.getString("index_name")).toLowerCase(Locale.ROOT));
-      }
+  /** The column {@code index_name} of a result, in lower case. */
+  static List<String> namesIn(ResultSet indexes) throws SQLException {
+    List<String> names = new ArrayList<>();
+    while (indexes.next()) {
+      names.add(String.valueOf(indexes.getString("index_name")).toLowerCase(Locale.ROOT));
     }
     return names;
   }

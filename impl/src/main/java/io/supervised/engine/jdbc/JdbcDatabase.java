@@ -2,11 +2,7 @@ package io.supervised.engine.jdbc;
 
 import io.supervised.engine.base.database.DatabaseRole;
 import io.supervised.engine.base.database.SharedDatabase;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +18,6 @@ public final class JdbcDatabase implements SharedDatabase {
 
   private static final Pattern IN_PROCESS = Pattern.compile(
       "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:|duckdb:)");
-
-  private static final int CONTENT_BYTES = 1_000_000_000;
 
   private final DatabaseRole role;
   private final RoleTables tables;
@@ -71,25 +65,14 @@ public final class JdbcDatabase implements SharedDatabase {
           table.createIfMissing(connection);
         } catch (UnusableTableException failed) {
           unusable.add(new UnusableTable(
-              failed.table, String.valueOf(failed.dialect), String.valueOf(failed.getMessage())));
+              failed.table, dialect.toString(), String.valueOf(failed.getMessage())));
         }
       }
-      if (dialect == Dialect.STANDARD && role == DatabaseRole.STORE && unusable.isEmpty()) {
-        warnOfSmallColumn(connection);
+      if (role == DatabaseRole.STORE && unusable.isEmpty()) {
+        dialect.checkEntryTable(connection);
       }
       return unusable;
     });
-  }
-
-  /** Earlier releases created the column with the database's default size. */
-  private static void warnOfSmallColumn(Connection connection) throws SQLException {
-    try (Statement query = connection.createStatement();
-        ResultSet none = query.executeQuery("SELECT content FROM supervised_entry WHERE 1 = 0")) {
-      int bytes = none.getMetaData().getPrecision(1);
-      if (bytes > 0 && bytes < CONTENT_BYTES) {
-        JdbcLog.LOG.smallColumn(bytes, Dialect.STANDARD.bytesType());
-      }
-    }
   }
 
   @Override

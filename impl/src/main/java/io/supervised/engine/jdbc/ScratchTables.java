@@ -69,9 +69,7 @@ public final class ScratchTables {
       try {
         new TransactionRunner(this::source, table).autoCommitting(LIMIT, connection -> {
           try (Statement statement = connection.createStatement()) {
-            // Oracle would keep the table in its recycle bin
-            return statement.execute("DROP TABLE " + table.name()
-                + (Dialect.of(connection) == Dialect.ORACLE ? " PURGE" : ""));
+            return statement.execute(Dialect.of(connection).dropTable(table.name()));
           }
         });
       } catch (Exception failed) {

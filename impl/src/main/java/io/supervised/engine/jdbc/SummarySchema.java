@@ -67,7 +67,7 @@ public final class SummarySchema {
   private SummarySchema() {}
 
   public static boolean isSupported(Connection connection) throws SQLException {
-    return Dialect.of(connection) == Dialect.POSTGRESQL
+    return Dialect.of(connection).hasSummaries()
         && connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION;
   }
 
@@ -81,36 +81,35 @@ public final class SummarySchema {
 
   /** Creates what is missing. No statement makes writes wait for more than a second. */
   public static void install(Connection connection) throws SQLException {
+    Dialect dialect = Dialect.of(connection);
     Statements.execute(connection, FUNCTION);
     for (String ddl : COLUMNS) {
-      BriefLockWait.execute(connection, ddl);
+      dialect.executeWithBriefWait(connection, ddl);
     }
     for (Index index : INDEXES) {
-      // an interrupted build leaves an invalid index
       if (!Statements.exists(connection, VALID_INDEX.formatted(index.name()))) {
-        Statements.execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + index.name());
-        Statements.execute(connection, index.create(true));
+        EntryIndexes.buildConcurrently(connection, index.name(), index.create(true));
       }
     }
     for (String ddl : COMPLETION) {
-      BriefLockWait.execute(connection, ddl);
+      dialect.executeWithBriefWait(connection, ddl);
     }
     if (installation(connection).isEmpty()) {
       throw new SQLException("supervised_entry and supervised_index are not in the same schema");
     }
   }
 
-  /** The statements of {@link #install}; {@code online} as for {@link EntryIndexes#script}. */
-  static String script(boolean online) {
+  /** The statements of {@link #install}; with {@code online}, for tables that are in use. */
+  static String script(Dialect dialect, boolean online) {
     return FUNCTION + ";\n"
-        + locking(COLUMNS, online)
+        + locking(dialect, COLUMNS, online)
         + INDEXES.stream().map(index -> index.create(online) + ";\n").collect(Collectors.joining())
-        + locking(COMPLETION, online);
+        + locking(dialect, COMPLETION, online);
   }
 
-  private static String locking(List<String> statements, boolean online) {
+  private static String locking(Dialect dialect, List<String> statements, boolean online) {
     return statements.stream()
-        .map(ddl -> online ? BriefLockWait.script(Dialect.POSTGRESQL, ddl) : ddl + ";\n")
+        .map(ddl -> online ? dialect.scriptWithBriefWait(ddl) : ddl + ";\n")
         .collect(Collectors.joining());
   }
 }

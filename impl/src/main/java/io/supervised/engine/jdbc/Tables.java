@@ -11,9 +11,7 @@ public final class Tables {
       "SELECT id, cluster_name, newness, content FROM supervised_entry WHERE id = ''",
       dialect -> Stream.concat(
               Stream.of(
-                  // SQL Server scans the table if a Unicode parameter meets its default collation
-                  "id VARCHAR(64)" + (dialect == Dialect.SQLSERVER ? dialect.exactCollation() : "")
-                      + " NOT NULL PRIMARY KEY",
+                  "id VARCHAR(64)" + dialect.entryIdCollation() + " NOT NULL PRIMARY KEY",
                   clusterName(dialect),
                   "newness VARCHAR(200) NOT NULL",
                   "content " + dialect.bytesType() + " NOT NULL"),

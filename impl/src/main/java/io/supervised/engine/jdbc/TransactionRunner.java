@@ -99,17 +99,11 @@ public final class TransactionRunner {
     });
   }
 
-  /**
-   * As {@link #withoutSetup}, for a read of many rows. If it were serializable, PostgreSQL could abort it or the
-   * transactions that write meanwhile.
-   */
+  /** As {@link #withoutSetup}, for a read of many rows. */
   public <V> V scanning(Duration timeout, Work<V> work) throws Exception {
     return onConnection(timeout, true, connection -> {
       connection.setAutoCommit(false);
-      if (Dialect.of(connection) == Dialect.POSTGRESQL) {
-        rollBack(connection);
-        Statements.execute(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
-      }
+      Dialect.of(connection).beginScan(connection);
       return work.on(connection);
     });
   }
@@ -168,27 +162,16 @@ public final class TransactionRunner {
 
   /**
    * Sets READ COMMITTED if reads at the pool's level would see uncommitted rows or block writes, and returns the level
-   * that it has replaced. PostgreSQL has no such level.
+   * that it has replaced.
    */
   private OptionalInt replaceUnsuitableLevel(Connection connection) throws SQLException {
-    Dialect dialect = Dialect.of(connection);
-    if (dialect == Dialect.POSTGRESQL) {
-      return OptionalInt.empty();
+    OptionalInt unsuitable = Dialect.of(connection).unsuitableLevel(connection);
+    levelSuits = unsuitable.isEmpty();
+    if (unsuitable.isPresent()) {
+      rollBack(connection);
+      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     }
-    int level = connection.getTransactionIsolation();
-    boolean unsuitable = switch (level) {
-      case Connection.TRANSACTION_READ_UNCOMMITTED, Connection.TRANSACTION_SERIALIZABLE -> true;
-      case Connection.TRANSACTION_REPEATABLE_READ ->
-        dialect == Dialect.SQLSERVER || dialect == Dialect.STANDARD;
-      default -> false;
-    };
-    levelSuits = !unsuitable;
-    if (!unsuitable) {
-      return OptionalInt.empty();
-    }
-    rollBack(connection);
-    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    return OptionalInt.of(level);
+    return unsuitable;
   }
 
   /** A level cannot change within a transaction, and even the pool's validation query may have begun one. */

@@ -9,7 +9,6 @@ final class UnusableTableException extends SQLException {
   private static final long serialVersionUID = 1L;
 
   final String table;
-  final Dialect dialect;
 
   UnusableTableException(
       TableDefinition table, Dialect dialect, SQLException unreadable, SQLException refused) {
@@ -19,6 +18,5 @@ final class UnusableTableException extends SQLException {
             + "; if it is missing, or has other columns, create it with: " + table.create(dialect),
         refused);
     this.table = table.name();
-    this.dialect = dialect;
   }
 }

@@ -3,7 +3,8 @@
  * TransactionalRows}, {@code DerivedRows}, {@code NodeTable}, {@code TieBreaker} and {@code SharedDatabase}.
  *
  * <ul>
- *   <li>This package defines the {@code Tables} for each {@code Dialect}, and {@code TransactionRunner} runs all work on them.
+ *   <li>This package defines the {@code Tables}, and {@code TransactionRunner} runs all work on them. Each database has one subclass of
+ *       {@code Dialect}, with the SQL in which it differs.
  *   <li>{@code table} is the store, with the archive of passivated children.
  *   <li>{@code query} is the index of entities, and {@code index} defines its keys.
  *   <li>{@code arbiter} has the tie-breaker and the table of nodes.

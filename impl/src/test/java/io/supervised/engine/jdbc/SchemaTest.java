@@ -144,7 +144,7 @@ class SchemaTest {
 
   @Test
   void sql_server_compares_ids_with_a_windows_collation() {
-    assertThat(Tables.ENTRY.create(Dialect.SQLSERVER))
+    assertThat(Tables.ENTRY.create(DialectName.SQLSERVER.dialect()))
         .contains("id VARCHAR(64) COLLATE Latin1_General_100_BIN2 NOT NULL PRIMARY KEY");
   }
 

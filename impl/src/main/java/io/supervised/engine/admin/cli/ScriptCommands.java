@@ -1,10 +1,14 @@
 package io.supervised.engine.admin.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.base.database.DatabaseRole;
 import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.jdbc.EntryIndexes;
 import io.supervised.engine.jdbc.RoleTables;
 import io.supervised.engine.jdbc.Tables;
+import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +25,8 @@ final class ScriptCommands {
   static final class Schema extends Subcommand {
 
     @Parameters(paramLabel = "DIALECT", description = "One of ${COMPLETION-CANDIDATES}.")
-    Dialect dialect = Dialect.STANDARD;
+    @Nullable
+    DialectName dialectName;
 
     @Option(
         names = "--upgrade",
@@ -40,11 +45,12 @@ final class ScriptCommands {
 
     @Override
     public Integer call() {
+      Dialect dialect = requireNonNull(dialectName).dialect();
       if (outbox) {
         return print("-- The nodes can keep running.\n" + Tables.OUTBOX.script(dialect));
       } else if (queries) {
         return print(
-            "-- The nodes can keep running.\n" + EntryIndexes.scriptForQueries(dialect, true));
+            "-- The nodes can keep running.\n" + dialect.scriptForQueries(true));
       } else if (upgrade) {
         return print(
             "-- Run each statement in a transaction of its own. The nodes can keep running.\n"
@@ -66,7 +72,7 @@ final class ScriptCommands {
           if (dialect.hasIndexTable()) {
             script
                 .append("\n-- Only for entities with @Indexed fields\n")
-                .append(EntryIndexes.scriptForQueries(dialect, false));
+                .append(dialect.scriptForQueries(false));
           }
         }
       }

@@ -57,7 +57,7 @@ final class IndexAudit {
   synchronized boolean step(Connection connection) throws SQLException {
     Dialect dialect = Dialect.of(connection);
     List<Row> rows = new ArrayList<>();
-    EntryTable.query(
+    Statements.query(
         connection,
         "SELECT id, CASE WHEN cluster_name = ? AND status = " + RowIndex.DEPENDENT + " THEN "
             + StateTerms.TYPE + " ELSE '' END, " + dialect.byteLength("content")

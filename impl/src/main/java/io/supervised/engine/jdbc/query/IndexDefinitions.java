@@ -35,7 +35,7 @@ final class IndexDefinitions {
 
   void load(Connection connection) throws SQLException {
     SortedMap<String, Set<String>> loaded = new TreeMap<>();
-    EntryTable.query(
+    Statements.query(
         connection,
         "SELECT state_id, term FROM supervised_index WHERE term >= ? AND term < ?",
         BOUNDS,

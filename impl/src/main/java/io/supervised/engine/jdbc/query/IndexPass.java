@@ -6,12 +6,13 @@ import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.jdbc.BoundedTransactions;
 import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.PostgreSqlPlans;
+import io.supervised.engine.jdbc.Statements;
 import io.supervised.engine.jdbc.index.IndexKeys;
 import io.supervised.engine.jdbc.index.IndexedValues;
 import io.supervised.engine.jdbc.index.Selections;
 import io.supervised.engine.jdbc.query.SummaryFormat.Summary;
 import io.supervised.engine.jdbc.table.EntryTable;
-import io.supervised.engine.jdbc.table.PostgreSqlPlans;
 import io.supervised.engine.jdbc.table.Sql;
 import io.supervised.engine.jdbc.table.StateTerms;
 import io.supervised.engine.registry.ChildEntry;
@@ -145,7 +146,7 @@ final class IndexPass {
         : builder.candidates(incomplete, format, now, slice);
     List<Row> found = new ArrayList<>(size);
     AtomicBoolean complete = new AtomicBoolean(true);
-    EntryTable.RowAction collect = row -> {
+    Statements.RowAction collect = row -> {
       byte[] term = row.getBytes(1);
       if (term == null) {
         complete.set(false);
@@ -160,7 +161,7 @@ final class IndexPass {
       if (plannedByIndexes && !connection.getAutoCommit()) {
         PostgreSqlPlans.reset(connection);
       }
-      EntryTable.query(connection, sql.text(), sql.values(), collect);
+      Statements.query(connection, sql.text(), sql.values(), collect);
     }
     plannedByIndexes = byIndexes;
     if (complete.get()) {

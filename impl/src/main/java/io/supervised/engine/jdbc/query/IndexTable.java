@@ -8,7 +8,7 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.jdbc.Dialect;
-import io.supervised.engine.jdbc.EntryIndexes;
+import io.supervised.engine.jdbc.Statements;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.TransactionRunner;
 import io.supervised.engine.jdbc.index.IndexedValues;
@@ -89,7 +89,7 @@ public final class IndexTable implements DerivedRows {
   /** The types whose last query has met an entity without a summary, so that the next one will probably meet one too. */
   private final Set<IndexedType> metUnsummarized = ConcurrentHashMap.newKeySet();
 
-  private volatile Dialect dialect = Dialect.STANDARD;
+  private volatile @Nullable Dialect dialect; // set before the store uses this index
   private volatile boolean wanted;
 
   private volatile String epoch = "";
@@ -162,10 +162,14 @@ public final class IndexTable implements DerivedRows {
   private boolean attach() throws Exception {
     boolean supported = transactions.withoutSetup(REPAIR_LIMIT, connection -> {
       dialect = Dialect.of(connection);
-      return dialect.hasIndexTable() && prepare(connection);
+      return dialect().hasIndexTable() && prepare(connection);
     });
     table.writeTermsWith(supported ? writer : null);
     return supported;
+  }
+
+  private Dialect dialect() {
+    return requireNonNull(dialect);
   }
 
   /** Synchronized, so that the definitions and the summaries are never older than the epoch. */
@@ -211,7 +215,7 @@ public final class IndexTable implements DerivedRows {
    */
   public <C extends Candidates> C select(Selection selection, Supplier<C> attempts) {
     IndexedType type = requireNonNull(types.get(selection.prefix()));
-    IndexSql builder = new IndexSql(type, selection, dialect);
+    IndexSql builder = new IndexSql(type, selection, dialect());
     int selective = sampler.mostSelective(
         builder.samples(), samples -> query(limit, connection -> count(connection, samples)));
     boolean ordered = selection.order().field() != Selection.BY_ID;
@@ -221,7 +225,7 @@ public final class IndexTable implements DerivedRows {
       awaitAudit(type);
       C candidates = attempts.get();
       IndexPass pass =
-          new IndexPass(table, type, dialect, selection, selective, expectsSummaries, candidates);
+          new IndexPass(table, type, dialect(), selection, selective, expectsSummaries, candidates);
       while (!pass.isFinished()) {
         read(type, builder.fields(), pass, snapshot);
         if (ordered) {
@@ -284,7 +288,7 @@ public final class IndexTable implements DerivedRows {
     List<Sql> faults = new ArrayList<>(List.of(seal.isBroken(epoch)));
     stale("1", type, fields, 1).forEach(states -> faults.add(states.within("(", ") IS NOT NULL")));
     faults.add(Sql.of(
-        "(SELECT 1 FROM supervised_index WHERE state_id = ? ORDER BY term" + dialect.limit(1)
+        "(SELECT 1 FROM supervised_index WHERE state_id = ? ORDER BY term" + dialect().limit(1)
             + ") IS NULL",
         definitions.idOf(type.signatures())));
     return Sql.join(" OR ", faults);
@@ -293,7 +297,7 @@ public final class IndexTable implements DerivedRows {
   private static List<Long> count(Connection connection, List<Sql> queries) throws SQLException {
     Sql sql = Sql.join(", ", queries.stream().map(Sql::count).toList());
     List<Long> counts = new ArrayList<>();
-    EntryTable.query(connection, "SELECT " + sql.text(), sql.values(), row -> {
+    Statements.query(connection, "SELECT " + sql.text(), sql.values(), row -> {
       while (counts.size() < queries.size()) {
         counts.add(row.getLong(counts.size() + 1));
       }
@@ -304,7 +308,7 @@ public final class IndexTable implements DerivedRows {
   /** Queries for the states that no release with queries has written, and for those of a type whose definition is none of the sufficient ones. */
   private List<Sql> stale(String column, IndexedType type, Set<Integer> fields, int most) {
     String order = " ORDER BY cluster_name, status, " + StateTerms.TYPE + ", "
-        + StateTerms.DEFINITION + dialect.limit(most);
+        + StateTerms.DEFINITION + dialect().limit(most);
     List<Sql> queries = new ArrayList<>(List.of(states(column, " IS NULL" + order)));
     String gap =
         " = ? AND " + StateTerms.DEFINITION + " > ? AND " + StateTerms.DEFINITION + " < ?" + order;
@@ -333,7 +337,7 @@ public final class IndexTable implements DerivedRows {
     prepare(connection);
     List<String> ids = new ArrayList<>();
     for (Sql sql : stale("id", type, fields, STATES_PER_REPAIR + 1)) {
-      EntryTable.query(connection, sql.text(), sql.values(), row -> ids.add(row.getString(1)));
+      Statements.query(connection, sql.text(), sql.values(), row -> ids.add(row.getString(1)));
     }
     StateUnavailableException unreadable = writer.repair(connection, ids).get(type.prefix);
     if (unreadable != null) {
@@ -404,7 +408,7 @@ public final class IndexTable implements DerivedRows {
     }
     nextInstallation = System.nanoTime() + CHECK_INTERVAL.toNanos();
     try {
-      if (dialect == Dialect.POSTGRESQL && types.values().stream().anyMatch(responsible)) {
+      if (dialect().hasSummaries() && types.values().stream().anyMatch(responsible)) {
         boolean installed = run(INDEX_LIMIT, connection -> {
           indexStates(connection);
           return !wanted && summaries.install(connection);
@@ -439,7 +443,7 @@ public final class IndexTable implements DerivedRows {
   private void indexStates(Connection connection) {
     try {
       if (!statesIndexed && retries.nanosUntilDue() <= 0) {
-        EntryIndexes.createForQueries(connection);
+        dialect().indexStates(connection);
         statesIndexed = true;
       }
     } catch (SQLException failed) {

@@ -1,9 +1,9 @@
 package io.supervised.engine.jdbc.query;
 
+import io.supervised.engine.jdbc.PostgreSqlPlans;
 import io.supervised.engine.jdbc.SummarySchema;
 import io.supervised.engine.jdbc.index.QueryLog;
 import io.supervised.engine.jdbc.table.EntryTable;
-import io.supervised.engine.jdbc.table.PostgreSqlPlans;
 import io.supervised.engine.jdbc.table.RowIndex;
 import io.supervised.engine.jdbc.table.Sql;
 import io.supervised.engine.registry.ChildEntry;

@@ -7,6 +7,7 @@ import io.supervised.engine.base.wire.Digests;
 import io.supervised.engine.jdbc.Dialect;
 import io.supervised.engine.jdbc.EntryIndexes;
 import io.supervised.engine.jdbc.Statements;
+import io.supervised.engine.jdbc.Statements.RowAction;
 import io.supervised.engine.jdbc.TableDefinition;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.table.RowIndex.Column;
@@ -19,14 +20,9 @@ import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.Origin;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +61,8 @@ public final class EntryTable {
   private static final String MARKER_KEY = "\u0005indexed";
   private static final String MARKER_NEWNESS = "indexed";
 
-  private static final int FETCH_SIZE = 64;
   private static final int SHA256_BYTES = 32;
   private static final int HEADER = 3 * Integer.BYTES;
-
-  /** A power of two below Oracle's limit of 1,000 values in a list. */
-  private static final int IDS_PER_QUERY = 512;
 
   private final Origin origin;
   private final String markerId;
@@ -197,7 +189,7 @@ public final class EntryTable {
    */
   void read(Connection connection, String condition, BiConsumer<String, byte[]> action)
       throws SQLException {
-    query(
+    Statements.query(
         connection,
         "SELECT cluster_name, content, id FROM supervised_entry WHERE cluster_name = ?" + condition,
         List.of(origin.cluster()),
@@ -400,71 +392,20 @@ public final class EntryTable {
     return stored;
   }
 
-  /** Receives the current row of a result. */
-  public interface RowAction {
-    void accept(ResultSet row) throws SQLException;
-  }
-
   public static void byId(
       Connection connection, String columns, List<String> ids, String suffix, RowAction action)
       throws SQLException {
     String select = "SELECT " + columns + " FROM supervised_entry WHERE id";
-    if (ids.isEmpty() || Dialect.of(connection) != Dialect.POSTGRESQL) {
-      byKey(connection, select, ids, suffix, action);
-      return;
-    }
-    for (int from = 0; from < ids.size(); from += IDS_PER_QUERY) {
-      Object some =
-          ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY)).toArray(String[]::new);
-      PostgreSqlPlans.query(
-          connection, select + " = ANY (?::text[])" + suffix, List.of(some), action);
-    }
-  }
-
-  /** Runs a query that ends with a column, for some values of that column. */
-  static void byKey(
-      Connection connection, String select, List<String> ids, String suffix, RowAction action)
-      throws SQLException {
-    for (int from = 0; from < ids.size(); from += IDS_PER_QUERY) {
-      List<String> some =
-          new ArrayList<>(ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY)));
-      int padded = Integer.highestOneBit(2 * some.size() - 1); // few distinct statements to cache
-      some.addAll(Collections.nCopies(padded - some.size(), some.get(0)));
-      query(connection, select + " IN (?" + ", ?".repeat(padded - 1) + ")" + suffix, some, action);
-    }
-  }
-
-  public static void query(Connection connection, String sql, List<?> values, RowAction action)
-      throws SQLException {
-    try (PreparedStatement query = connection.prepareStatement(sql)) {
-      bind(query, values);
-      query.setFetchSize(FETCH_SIZE);
-      try (ResultSet rows = query.executeQuery()) {
-        while (rows.next()) {
-          action.accept(rows);
-        }
-      }
+    if (!ids.isEmpty()) {
+      Dialect.of(connection).queryByKeys(connection, select, ids, suffix, action);
     }
   }
 
   /** The result of an aggregate query; 0 for null. */
   static long number(Connection connection, String sql, String... values) throws SQLException {
     AtomicLong number = new AtomicLong();
-    query(connection, sql, List.of(values), row -> number.set(row.getLong(1)));
+    Statements.query(connection, sql, List.of(values), row -> number.set(row.getLong(1)));
     return number.get();
-  }
-
-  /** Binds values. A {@link Column} stands for a null of its type. */
-  static void bind(PreparedStatement statement, List<?> values) throws SQLException {
-    int index = 0;
-    for (Object value : values) {
-      switch (value) {
-        case String text -> statement.setString(++index, text);
-        case byte[] bytes -> statement.setBytes(++index, bytes);
-        case Column column -> statement.setNull(++index, column.type());
-        default -> statement.setLong(++index, ((Number) value).longValue());
-      }
-    }
   }
 
   /** Formats each column with a pattern in which {@code %1$s} is its name, and separates the results by commas. */
@@ -487,26 +428,5 @@ public final class EntryTable {
       standard.delete(List.of(probe), Map.of(probe.id(), probe.newness()));
     }
     connection.commit();
-  }
-
-  /** Returns whether the driver reports that each execution has changed one row. */
-  public static <R> boolean batch(
-      Connection connection, String sql, List<R> rows, Function<R, List<?>> values)
-      throws SQLException {
-    if (rows.isEmpty()) {
-      return true;
-    }
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (R row : rows) {
-        bind(statement, values.apply(row));
-        statement.addBatch();
-      }
-      // a successful insert has written its row, even if the driver reports no count
-      int written = sql.startsWith("INSERT") ? Statement.SUCCESS_NO_INFO : 1;
-      return Arrays.stream(statement.executeBatch())
-              .filter(count -> count == 1 || count == written)
-              .count()
-          == rows.size();
-    }
   }
 }

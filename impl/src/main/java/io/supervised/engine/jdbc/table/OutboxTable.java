@@ -16,7 +16,6 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** The rows of one cluster in {@link Tables#OUTBOX}. Thread-safe. */
@@ -36,14 +34,6 @@ final class OutboxTable implements OutboxRows {
   private static final int SMALL_ROWS = 256;
   private static final int SMALL_BYTES = 8 << 10;
   private static final String COLUMNS = "id, node_id, created, subject, ";
-  private static final String OF_SUBJECT =
-      " FROM supervised_outbox WHERE cluster_name = ? AND subject";
-
-  /** It finds rows as {@link #select} does. Their addresses alone are not unique if an operator has partitioned the table. */
-  private static final String DELETE_ON_POSTGRESQL =
-      "DELETE FROM supervised_outbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid" + OF_SUBJECT
-          + " = hash AND id = message) FROM unnest(?::text[], ?::text[]) wanted(hash, message)))"
-          + " AND id || '' = ANY (?::text[])";
 
   private static final int READING_CONNECTIONS = 2;
 
@@ -82,7 +72,7 @@ final class OutboxTable implements OutboxRows {
   }
 
   void insert(Connection connection, List<Row> rows) throws SQLException {
-    EntryTable.batch(
+    Statements.batch(
         connection,
         "INSERT INTO supervised_outbox (cluster_name, subject, id, node_id, created, content)"
             + " VALUES (?, ?, ?, ?, ?, ?)",
@@ -160,10 +150,6 @@ final class OutboxTable implements OutboxRows {
         requireNonNullElse(row.getBytes(5), new byte[0]));
   }
 
-  /**
-   * The table is nearly always empty, so PostgreSQL would keep a plan that scans all rows of the cluster, even with an index. A
-   * subquery for each subject leaves it no such plan.
-   */
   private <T> List<T> select(
       Connection connection,
       String columns,
@@ -175,21 +161,7 @@ final class OutboxTable implements OutboxRows {
     Dialect dialect = Dialect.of(connection);
     String first = " ORDER BY " + order + dialect.limit(rows);
     List<T> found = new ArrayList<>();
-    if (dialect == Dialect.POSTGRESQL) {
-      PostgreSqlPlans.query(
-          connection,
-          "SELECT " + columns + " FROM unnest(?::text[]) wanted(hash), LATERAL (SELECT *"
-              + OF_SUBJECT + " = hash OFFSET 0) found" + first,
-          List.of(subjects.toArray(String[]::new), cluster),
-          row -> found.add(reader.read(row)));
-    } else {
-      EntryTable.query(
-          connection,
-          "SELECT " + columns + OF_SUBJECT + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")"
-              + first,
-          Stream.concat(Stream.of(cluster), subjects.stream()).toList(),
-          row -> found.add(reader.read(row)));
-    }
+    dialect.queryOutbox(connection, columns, cluster, subjects, first, row -> found.add(reader.read(row)));
     return found;
   }
 
@@ -207,30 +179,12 @@ final class OutboxTable implements OutboxRows {
             subject)));
   }
 
-  /**
-   * Each statement names a whole key, because a scan would wait for the uncommitted rows of other transactions on MariaDB.
-   * All nodes lock rows in the same order.
-   */
   @Override
   public void delete(List<Row> rows) throws Exception {
-    var _ = TransactionRunner.repeatingOnConflict(
-        () -> transactions.autoCommitting(limit, connection -> delete(connection, rows)));
-  }
-
-  private Object delete(Connection connection, List<Row> rows) throws SQLException {
-    if (Dialect.of(connection) == Dialect.POSTGRESQL) {
-      String[] subjects = rows.stream().map(Row::subject).toArray(String[]::new);
-      String[] ids = rows.stream().map(Row::id).toArray(String[]::new);
-      return PostgreSqlPlans.update(
-          connection, DELETE_ON_POSTGRESQL, List.of(cluster, subjects, ids, ids));
-    }
-    return EntryTable.batch(
-        connection,
-        "DELETE" + OF_SUBJECT + " = ? AND id = ?",
-        rows.stream()
-            .sorted(Comparator.comparing(Row::subject).thenComparing(Row::id))
-            .toList(),
-        row -> List.of(cluster, row.subject(), row.id()));
+    var _ = TransactionRunner.repeatingOnConflict(() -> transactions.autoCommitting(limit, connection -> {
+      Dialect.of(connection).deleteFromOutbox(connection, cluster, rows);
+      return true;
+    }));
   }
 
   private <V> V reading(Callable<V> read) throws Exception {

@@ -2,6 +2,7 @@ package io.supervised.engine.jdbc.table;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.jdbc.PostgreSqlPlans;
 import io.supervised.engine.jdbc.Statements;
 import io.supervised.engine.jdbc.table.EntryTable.Row;
 import io.supervised.engine.jdbc.table.RowIndex.Column;

@@ -2,6 +2,7 @@ package io.supervised.engine.jdbc.table;
 
 import io.supervised.engine.base.wire.Digests;
 import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.jdbc.Statements;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
@@ -37,7 +38,8 @@ public final class RowIndex {
 
   static final String STALE = "(status IS NULL OR indexed_newness <> newness)";
 
-  record Column(String name, int type) {}
+  /** Among the values of a statement, a column stands for a null of its type. */
+  record Column(String name, int type) implements Statements.TypedNull {}
 
   static final List<Column> COLUMNS = List.of(
       new Column("status", Types.INTEGER),

@@ -44,10 +44,10 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   }
 
   static RowStatements of(EntryTable table, Connection connection) throws SQLException {
-    return switch (Dialect.of(connection)) {
-      case POSTGRESQL -> new PostgreSqlStatements(table, connection);
-      case MARIADB -> new MariaDbStatements(table, connection);
-      default -> new RowStatements(table, connection);
+    return switch (Dialect.of(connection).rowWrites()) {
+      case ARRAYS -> new PostgreSqlStatements(table, connection);
+      case VALUE_LISTS -> new MariaDbStatements(table, connection);
+      case BATCHES -> new RowStatements(table, connection);
     };
   }
 
@@ -71,7 +71,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
             : write(writes, expected));
     boolean deleted = deletes.isEmpty() || delete(deletes, expected);
     // usually there are none, because the state was emptied before
-    EntryTable.batch(
+    Statements.batch(
         connection,
         "DELETE FROM supervised_index WHERE state_id = ? AND NOT EXISTS (SELECT id FROM supervised_entry WHERE id = ?)",
         deletes.stream().filter(Row::changesTerms).toList(),
@@ -195,7 +195,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   /** Replaces the rows that have the expected newness; returns whether the driver reports that all had. */
   boolean update(List<Row> rows, Map<String, String> expected) throws SQLException {
     List<Column> columns = table.columns();
-    return EntryTable.batch(
+    return Statements.batch(
         connection,
         updateOf(columns),
         rows,
@@ -206,7 +206,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   final boolean updateOne(Row row, String expected) throws SQLException {
     List<Column> columns = table.columns();
     try (PreparedStatement update = connection.prepareStatement(updateOf(columns))) {
-      EntryTable.bind(update, parameters(row, columns, row.id(), expected));
+      Statements.bindTyped(update, parameters(row, columns, row.id(), expected));
       return update.executeUpdate() == 1;
     }
   }
@@ -232,7 +232,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
     List<Column> columns = table.columns();
     String sql = "INSERT INTO supervised_entry (" + EntryTable.join(columns, "%1$s")
         + ", id, cluster_name) VALUES (" + EntryTable.join(columns, "?") + ", ?, ?)";
-    return EntryTable.batch(
+    return Statements.batch(
         connection,
         sql,
         rows,
@@ -242,7 +242,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   /** Deletes the rows that have the expected newness; returns whether the driver reports that all had. */
   boolean delete(List<Row> rows, Map<String, String> expected) throws SQLException {
     String sql = "DELETE FROM supervised_entry WHERE id = ? AND newness = ?";
-    return EntryTable.batch(
+    return Statements.batch(
         connection, sql, rows, row -> List.of(row.id(), requireNonNull(expected.get(row.id()))));
   }
 
@@ -250,9 +250,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   boolean updateInTransaction(Row row) throws SQLException {
     // compared here, since an ordering in SQL would depend on the collation
     // A locking read returns the latest newness even if the transaction reads from a snapshot.
-    String locking = Dialect.of(connection) == Dialect.SQLSERVER
-        ? "SELECT newness FROM supervised_entry WITH (UPDLOCK) WHERE id = ?"
-        : "SELECT newness FROM supervised_entry WHERE id = ? FOR UPDATE";
+    String locking = Dialect.of(connection).lockingQuery("SELECT newness FROM supervised_entry", "id = ?");
     List<String> stored = Statements.texts(connection, locking, row.id());
     return !stored.isEmpty()
         && stored.get(0).compareTo(row.newness()) < 0

@@ -2,6 +2,7 @@ package io.supervised.engine.jdbc.table;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.supervised.engine.jdbc.Statements;
 import io.supervised.engine.jdbc.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -59,7 +60,7 @@ public record StateTerms(
   public static Map<String, Set<String>> read(Connection connection, Collection<String> ids)
       throws SQLException {
     Map<String, Set<String>> stored = new HashMap<>();
-    EntryTable.byKey(
+    Statements.queryIn(
         connection,
         "SELECT state_id, term FROM supervised_index WHERE state_id",
         List.copyOf(ids),
@@ -92,12 +93,12 @@ public record StateTerms(
           .forEach(term ->
               missing.add(List.<Object>of(id, bytes(term), bytes(state.idKey()), state.entryId())));
     });
-    EntryTable.batch(
+    Statements.batch(
         connection,
         "DELETE FROM supervised_index WHERE state_id = ? AND term = ?",
         obsolete,
         row -> row);
-    EntryTable.batch(
+    Statements.batch(
         connection,
         "INSERT INTO supervised_index (state_id, term, entity_id, entry_id) VALUES (?, ?, ?, ?)",
         missing,

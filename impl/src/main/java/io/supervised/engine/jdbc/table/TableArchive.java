@@ -124,12 +124,9 @@ final class TableArchive implements EntryArchive {
         states.add(table.id(RegistryKey.stateOf(key)));
       }
     });
-    String placed = " AND status = " + PASSIVATED + " AND round_no IS NULL";
-    if (Dialect.of(connection) == Dialect.POSTGRESQL) {
-      // states have no round either, so the planner expects a quarter of all rows to match
-      PostgreSqlPlans.preferIndexes(connection);
-      placed += " ORDER BY round_no";
-    }
+    // states have no round either, so a planner may expect a quarter of all rows to match
+    String placed = " AND status = " + PASSIVATED + " AND round_no IS NULL"
+        + Dialect.of(connection).preferIndexBy(connection, "round_no");
     table.read(connection, " AND status = " + RESIDENT, entries);
     table.read(connection, placed, entries);
     for (int from = 0; from < states.size(); from += STATES_PER_QUERY) {
@@ -367,7 +364,7 @@ final class TableArchive implements EntryArchive {
   private List<Due> due(Connection connection, int segment, String condition, long millis)
       throws SQLException {
     List<Due> found = new ArrayList<>();
-    EntryTable.query(
+    Statements.query(
         connection,
         "SELECT due_at, id, content" + OF_PASSIVATED + " AND segment_no = ? AND due_at "
             + condition,
@@ -411,7 +408,7 @@ final class TableArchive implements EntryArchive {
   public Map<String, Long> countPassivatedByBean() {
     return query(listings, connection -> {
       Map<String, Long> byHash = new HashMap<>();
-      EntryTable.query(
+      Statements.query(
           connection,
           "SELECT bean_hash, COUNT(*)" + OF_PASSIVATED
               + " AND bean_hash IS NOT NULL GROUP BY bean_hash",

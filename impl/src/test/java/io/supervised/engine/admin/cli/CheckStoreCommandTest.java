@@ -3,7 +3,7 @@ package io.supervised.engine.admin.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.jdbc.ScratchTables;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.TestDatabase;
@@ -28,7 +28,7 @@ public class CheckStoreCommandTest {
   @Test
   void derby_passes_and_keeps_only_its_own_tables() throws SQLException {
     try (TestDatabase derby = TestDatabase.derby()) {
-      derby.execute(Tables.ENTRY.create(Dialect.STANDARD));
+      derby.execute(Tables.ENTRY.create(DialectName.STANDARD.dialect()));
 
       assertThat(run("check-store", derby.url()))
           .as(() -> output.toString(UTF_8))
@@ -74,7 +74,7 @@ public class CheckStoreCommandTest {
     try (TestDatabase h2 = new TestDatabase()) {
       ScratchTables scratch = new ScratchTables(() ->
           TestDatabase.overriding(h2.source().getConnection(), "rollback", Connection::commit));
-      h2.execute(scratch.rename(Tables.ENTRY.create(Dialect.H2).replace("BLOB", "BLOB(1M)")));
+      h2.execute(scratch.rename(Tables.ENTRY.create(DialectName.H2.dialect()).replace("BLOB", "BLOB(1M)")));
 
       assertThat(new StoreCheck(scratch).run())
           .filteredOn(result -> !result.hasPassed())

@@ -10,8 +10,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.jdbc.DatabaseServer;
-import io.supervised.engine.jdbc.Dialect;
-import io.supervised.engine.jdbc.EntryIndexes;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.jdbc.SummarySchema;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.testing.LogCapture;
@@ -394,8 +393,8 @@ class SummariesTest {
 
   @Test
   void the_printed_script_adds_all_that_summaries_need() throws SQLException {
-    execute(Tables.ENTRY.create(Dialect.POSTGRESQL));
-    execute(EntryIndexes.scriptForQueries(Dialect.POSTGRESQL, true).replace("CONCURRENTLY ", ""));
+    execute(Tables.ENTRY.create(DialectName.POSTGRESQL.dialect()));
+    execute(DialectName.POSTGRESQL.dialect().scriptForQueries(true).replace("CONCURRENTLY ", ""));
 
     try (Connection connection = database.getConnection()) {
       assertThat(SummarySchema.installation(connection)).isPresent();

@@ -13,7 +13,7 @@ import io.supervised.engine.core.message.Message.Promise;
 import io.supervised.engine.core.message.Message.Reject;
 import io.supervised.engine.core.message.Proposal;
 import io.supervised.engine.core.state.Acceptor;
-import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.TestDatabase;
 import java.sql.SQLException;
@@ -155,7 +155,7 @@ class JdbcTieBreakerTest {
     assertThatThrownBy(() -> ask(LEFT.prepare(7)))
         .isInstanceOf(SQLException.class)
         .hasMessageContaining("missing, or has other columns")
-        .hasMessageContaining(Tables.TIE_BREAKER.create(Dialect.H2));
+        .hasMessageContaining(Tables.TIE_BREAKER.create(DialectName.H2.dialect()));
   }
 
   @Test

@@ -12,12 +12,12 @@ import io.supervised.engine.codec.tree.Shape;
 import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
 import io.supervised.engine.jdbc.DatabaseServer;
+import io.supervised.engine.jdbc.Statements;
 import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.jdbc.index.IndexKeys;
 import io.supervised.engine.jdbc.index.IndexedValues;
 import io.supervised.engine.jdbc.index.StoredFields;
 import io.supervised.engine.jdbc.table.DatabaseStore;
-import io.supervised.engine.jdbc.table.EntryTable;
 import io.supervised.engine.jdbc.table.StateTerms;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -126,7 +126,7 @@ class TransactionalTermsTest {
   private static void assertIndexed(DataSource database, int total) throws SQLException {
     List<String> terms = new ArrayList<>();
     try (Connection connection = database.getConnection()) {
-      EntryTable.query(
+      Statements.query(
           connection,
           "SELECT term FROM supervised_index JOIN supervised_entry ON id = state_id WHERE supervisor_hash <> '0'",
           List.of(),

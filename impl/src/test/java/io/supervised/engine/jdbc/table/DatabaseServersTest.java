@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.jdbc.Dialect;
-import io.supervised.engine.jdbc.EntryIndexes;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
@@ -89,11 +89,11 @@ class DatabaseServersTest {
     try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
         Connection connection = server.source().getConnection();
         Statement statement = connection.createStatement()) {
-      statement.execute(EntryTable.DEFINITION.create(Dialect.POSTGRESQL));
+      statement.execute(EntryTable.DEFINITION.create(DialectName.POSTGRESQL.dialect()));
       statement.execute(
           "INSERT INTO supervised_entry (id, cluster_name, newness, content, status, bean_hash, supervisor_hash)"
               + " SELECT n, 'shop', '', '', 2, 'a', 'b' FROM generate_series(1, 30000) n");
-      EntryIndexes.createForQueries(connection);
+      Dialect.of(connection).indexStates(connection);
       statement.execute("ANALYZE supervised_entry");
       connection.setAutoCommit(false);
       String pages = "SELECT pg_stat_get_xact_blocks_fetched('supervised_entry_states'::regclass)";

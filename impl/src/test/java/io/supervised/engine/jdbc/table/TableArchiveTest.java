@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.jdbc.EntryIndexes;
 import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.ChildEntry;
@@ -178,7 +179,7 @@ class TableArchiveTest {
       dump.commit();
       EntryIndexes.addColumns(owner);
       reading.executeQuery("SELECT id FROM supervised_entry").close();
-      if (dialect != Dialect.POSTGRESQL) { // whose concurrent build blocks no write
+      if (!dialect.equals(DialectName.POSTGRESQL.dialect())) { // whose concurrent build blocks no write
         assertThat(run(() -> EntryIndexes.create(owner)))
             .failsWithin(SOON)
             .withThrowableThat()
@@ -201,7 +202,7 @@ class TableArchiveTest {
       assertThat(run(() -> scripted.write(Map.of("cart", passivated(1, NEVER)))))
           .succeedsWithin(SOON);
       dump.commit();
-      if (dialect == Dialect.MYSQL) { // whose scripts cannot loop
+      if (dialect.equals(DialectName.MYSQL.dialect())) { // whose scripts cannot loop
         assertThat(first).failsWithin(SOON);
         upgrade.run();
       } else {
@@ -216,7 +217,7 @@ class TableArchiveTest {
       return 0
           < EntryTable.number(
               connection,
-              dialect == Dialect.POSTGRESQL
+              dialect.equals(DialectName.POSTGRESQL.dialect())
                   ? "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event IN ('relation', 'PgSleep')"
                   : "SELECT COUNT(*) FROM information_schema.processlist WHERE state IN ('Waiting for table metadata lock', 'User sleep')");
     }
@@ -399,7 +400,7 @@ class TableArchiveTest {
       write(store, "cart-2", passivated(1, NEVER));
       assertThat(archive(store).read(List.of("cart-1", "cart-2"))).hasSize(2);
 
-      script.execute(EntryIndexes.script(Dialect.H2, true));
+      script.execute(EntryIndexes.script(DialectName.H2.dialect(), true));
 
       await().atMost(SOON).until(archive(store)::isIndexed);
       assertThat(archive(store).countPassivated("")).isEqualTo(2);

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.jdbc.table.DatabaseStore;
@@ -129,7 +129,7 @@ class StoredFormatsTest {
   @Test
   void a_stored_witness_shows_that_the_rows_of_its_cluster_were_deleted() throws Exception {
     try (TestDatabase database = new TestDatabase()) {
-      database.execute(Tables.ENTRY.create(Dialect.H2));
+      database.execute(Tables.ENTRY.create(DialectName.H2.dialect()));
       database.execute(
           "INSERT INTO supervised_entry (id, cluster_name, newness, content) VALUES"
               + " ('6570e209661e083381c24131efa102e33ee85875d10a94119bddd0d8d2043c0b', '#store', '1', X'00000001000000000000000c7769746e6573733a73686f7031')");

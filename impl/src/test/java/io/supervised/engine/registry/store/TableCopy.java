@@ -1,6 +1,7 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.DialectName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -24,7 +25,7 @@ public final class TableCopy {
 
   private boolean isStandard() throws SQLException {
     try (Connection connection = source.getConnection()) {
-      return Dialect.of(connection) == Dialect.STANDARD;
+      return Dialect.of(connection).equals(DialectName.STANDARD.dialect());
     }
   }
 

@@ -1,7 +1,6 @@
-package io.supervised.engine.jdbc.table;
+package io.supervised.engine.jdbc;
 
-import io.supervised.engine.jdbc.Statements;
-import io.supervised.engine.jdbc.table.EntryTable.RowAction;
+import io.supervised.engine.jdbc.Statements.RowAction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -30,7 +29,7 @@ public final class PostgreSqlPlans {
 
   private PostgreSqlPlans() {}
 
-  static void query(Connection connection, String sql, List<?> values, RowAction action)
+  public static void query(Connection connection, String sql, List<?> values, RowAction action)
       throws SQLException {
     run(connection, SETTINGS + sql, values, action);
   }
@@ -70,7 +69,7 @@ public final class PostgreSqlPlans {
   }
 
   /** Returns the update count. */
-  static int update(Connection connection, String sql, List<?> values) throws SQLException {
+  public static int update(Connection connection, String sql, List<?> values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(SETTINGS + sql)) {
       execute(statement, values);
       return statement.getUpdateCount();
