@@ -177,7 +177,8 @@ class ArchitectureTest {
       .orShould()
       .accessTargetWhere(targetOwner(equivalentTo(DialectName.class)).and(not(name("dialect"))))
       .orShould()
-      .accessTargetWhere(targetOwner(equivalentTo(Dialect.class)).and(nameMatching("equals|getClass")));
+      .accessTargetWhere(
+          targetOwner(equivalentTo(Dialect.class)).and(nameMatching("equals|getClass")));
 
   /** The plain word, which is no part of the name of a class or a package. */
   private static final String WORD = "(?<![.\\w-])workflows?(?![\\w-]|\\.\\w)";

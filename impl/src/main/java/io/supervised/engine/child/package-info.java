@@ -6,7 +6,7 @@
  * <p>{@code activation.ChildHost} holds one {@code activation.LiveChild} per activation. Calls, timers
  * ({@code timer.ChildTimers}) and the node's own work ({@link io.supervised.engine.child.MailboxTask}) wait in its
  * {@code mailbox.Mailbox}. A call then passes the {@code activation.CallFilters}. After its method,
- * {@code commit.CallCommit} decides whether to commit or roll back, and {@code commit.StateKeeper} writes the state.
+ * {@code commit.CallChanges} commits or rolls back, {@code commit.StateKeeper} writes the state, and {@code commit.CallCommit} replies.
  * {@code delivery.ChildLedger} holds the reminders, outgoing messages and receipts that are committed with it, and
  * {@code entity.EntityLife} decides whether an entity exists.
  *

@@ -19,9 +19,15 @@ import java.util.stream.Stream;
  * class asks which database it has. Immutable.
  */
 public abstract sealed class Dialect
-    permits H2Dialect, MySqlDialect, OracleDialect, PostgreSqlDialect, SqlServerDialect, StandardDialect {
+    permits H2Dialect,
+        MySqlDialect,
+        OracleDialect,
+        PostgreSqlDialect,
+        SqlServerDialect,
+        StandardDialect {
 
-  static final String OUTBOX_OF_SUBJECT = " FROM supervised_outbox WHERE cluster_name = ? AND subject";
+  static final String OUTBOX_OF_SUBJECT =
+      " FROM supervised_outbox WHERE cluster_name = ? AND subject";
 
   /** The ways to write several rows of {@link Tables#ENTRY}, which {@code table.RowStatements} implements. */
   public enum RowWrites {
@@ -134,8 +140,8 @@ public abstract sealed class Dialect
   List<String> usableIndexes(Connection connection) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     String table = database.storesUpperCaseIdentifiers() ? "SUPERVISED_ENTRY" : "supervised_entry";
-    try (ResultSet indexes =
-        database.getIndexInfo(connection.getCatalog(), connection.getSchema(), table, false, true)) {
+    try (ResultSet indexes = database.getIndexInfo(
+        connection.getCatalog(), connection.getSchema(), table, false, true)) {
       return EntryIndexes.namesIn(indexes);
     }
   }
@@ -233,7 +239,8 @@ public abstract sealed class Dialect
       throws SQLException {
     Statements.query(
         connection,
-        "SELECT " + columns + OUTBOX_OF_SUBJECT + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")" + suffix,
+        "SELECT " + columns + OUTBOX_OF_SUBJECT + " IN (?" + ", ?".repeat(subjects.size() - 1) + ")"
+            + suffix,
         Stream.concat(Stream.of(cluster), subjects.stream()).toList(),
         action);
   }
@@ -242,11 +249,14 @@ public abstract sealed class Dialect
    * Each statement names a whole key, because a scan would wait for the uncommitted rows of other transactions on MariaDB.
    * All nodes lock rows in the same order.
    */
-  public void deleteFromOutbox(Connection connection, String cluster, List<Row> rows) throws SQLException {
+  public void deleteFromOutbox(Connection connection, String cluster, List<Row> rows)
+      throws SQLException {
     Statements.batch(
         connection,
         "DELETE" + OUTBOX_OF_SUBJECT + " = ? AND id = ?",
-        rows.stream().sorted(Comparator.comparing(Row::subject).thenComparing(Row::id)).toList(),
+        rows.stream()
+            .sorted(Comparator.comparing(Row::subject).thenComparing(Row::id))
+            .toList(),
         row -> List.of(cluster, row.subject(), row.id()));
   }
 }

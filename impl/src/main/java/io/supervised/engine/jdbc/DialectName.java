@@ -27,7 +27,8 @@ public enum DialectName {
 
   static DialectName of(DatabaseMetaData database) throws SQLException {
     String product = database.getDatabaseProductName();
-    if (product.equals(MYSQL.product) && database.getDatabaseProductVersion().contains(MARIADB.product)) {
+    if (product.equals(MYSQL.product)
+        && database.getDatabaseProductVersion().contains(MARIADB.product)) {
       return MARIADB; // through the MySQL driver
     }
     for (DialectName name : values()) {
@@ -39,7 +40,10 @@ public enum DialectName {
   }
 
   static DialectName of(Dialect dialect) {
-    return Stream.of(values()).filter(name -> name.dialect.equals(dialect)).findAny().orElseThrow();
+    return Stream.of(values())
+        .filter(name -> name.dialect.equals(dialect))
+        .findAny()
+        .orElseThrow();
   }
 
   public Dialect dialect() {

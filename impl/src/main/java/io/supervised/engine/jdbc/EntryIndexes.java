@@ -45,14 +45,18 @@ public final class EntryIndexes {
             .map(dialect::scriptWithBriefWait)
             .collect(Collectors.joining())
         + INDEXES.stream()
-            .map(index -> upgrade ? dialect.scriptToAddIndex(index) : dialect.createIndex(index, false) + ";\n")
+            .map(index -> upgrade
+                ? dialect.scriptToAddIndex(index)
+                : dialect.createIndex(index, false) + ";\n")
             .collect(Collectors.joining());
   }
 
   private static List<String> alter(Dialect dialect, List<String> columns) {
     return columns.isEmpty()
         ? List.of()
-        : dialect.addedColumns(columns).stream().map(added -> "ALTER TABLE supervised_entry ADD " + added).toList();
+        : dialect.addedColumns(columns).stream()
+            .map(added -> "ALTER TABLE supervised_entry ADD " + added)
+            .toList();
   }
 
   /** Causes no error in the database's log if the columns are missing, and works in a transaction. */
@@ -93,7 +97,8 @@ public final class EntryIndexes {
   }
 
   /** A concurrent build of PostgreSQL waits for all older transactions, but no write queues behind it. A timeout would only discard its work. */
-  static void buildConcurrently(Connection connection, String name, String create) throws SQLException {
+  static void buildConcurrently(Connection connection, String name, String create)
+      throws SQLException {
     // an interrupted build leaves an invalid index
     Statements.execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + name);
     Statements.execute(connection, create);

@@ -6,7 +6,8 @@ import java.sql.SQLException;
 /** The SQL of H2. */
 final class H2Dialect extends Dialect {
 
-  private static final SessionSetting LOCK_MILLIS = new SessionSetting("LOCK_TIMEOUT()", "SET LOCK_TIMEOUT ");
+  private static final SessionSetting LOCK_MILLIS =
+      new SessionSetting("LOCK_TIMEOUT()", "SET LOCK_TIMEOUT ");
 
   @Override
   public boolean isTested() {

@@ -25,7 +25,8 @@ final class MariaDbDialect extends MySqlDialect {
 
   @Override
   Optional<SessionSetting> idleSeconds() {
-    return Optional.of(new SessionSetting("@@idle_transaction_timeout", "SET idle_transaction_timeout = "));
+    return Optional.of(
+        new SessionSetting("@@idle_transaction_timeout", "SET idle_transaction_timeout = "));
   }
 
   @Override

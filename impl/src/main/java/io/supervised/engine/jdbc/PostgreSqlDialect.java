@@ -21,12 +21,14 @@ final class PostgreSqlDialect extends Dialect {
    * Finds the states that lack terms in {@link Tables#INDEX}. The status must not be a column: PostgreSQL drops a condition that the predicate
    * implies, and could then not seek by the later columns.
    */
-  private static final String INDEX_OF_STATES = "CREATE INDEX %ssupervised_entry_states ON supervised_entry"
-      + " (cluster_name, bean_hash, supervisor_hash) WHERE status = 2";
+  private static final String INDEX_OF_STATES =
+      "CREATE INDEX %ssupervised_entry_states ON supervised_entry"
+          + " (cluster_name, bean_hash, supervisor_hash) WHERE status = 2";
 
   /** It finds rows as {@link #queryOutbox} does. Their addresses alone are not unique if an operator has partitioned the table. */
   private static final String DELETE_FROM_OUTBOX =
-      "DELETE FROM supervised_outbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid" + OUTBOX_OF_SUBJECT
+      "DELETE FROM supervised_outbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid"
+          + OUTBOX_OF_SUBJECT
           + " = hash AND id = message) FROM unnest(?::text[], ?::text[]) wanted(hash, message)))"
           + " AND id || '' = ANY (?::text[])";
 
@@ -68,7 +70,8 @@ final class PostgreSqlDialect extends Dialect {
   /** The index leaves out the states, which are most of the writes. */
   @Override
   String createIndex(Index index, boolean online) {
-    return "CREATE INDEX " + (online ? "CONCURRENTLY " : "") + index.definition() + " WHERE status < 2";
+    return "CREATE INDEX " + (online ? "CONCURRENTLY " : "") + index.definition()
+        + " WHERE status < 2";
   }
 
   @Override
@@ -93,8 +96,8 @@ final class PostgreSqlDialect extends Dialect {
 
   @Override
   public String scriptForQueries(boolean online) {
-    return super.scriptForQueries(online) + INDEX_OF_STATES.formatted(online ? "CONCURRENTLY " : "") + ";\n"
-        + SummarySchema.script(this, online);
+    return super.scriptForQueries(online) + INDEX_OF_STATES.formatted(online ? "CONCURRENTLY " : "")
+        + ";\n" + SummarySchema.script(this, online);
   }
 
   @Override
@@ -105,7 +108,8 @@ final class PostgreSqlDialect extends Dialect {
   @Override
   public void indexStates(Connection connection) throws SQLException {
     if (!usableIndexes(connection).contains("supervised_entry_states")) {
-      EntryIndexes.buildConcurrently(connection, "supervised_entry_states", INDEX_OF_STATES.formatted("CONCURRENTLY "));
+      EntryIndexes.buildConcurrently(
+          connection, "supervised_entry_states", INDEX_OF_STATES.formatted("CONCURRENTLY "));
     }
   }
 
@@ -127,7 +131,8 @@ final class PostgreSqlDialect extends Dialect {
   @Override
   Optional<String> transactionSettings(String level, Duration maxIdle) {
     return Optional.of("SET TRANSACTION ISOLATION LEVEL " + level + ";"
-        + " SET LOCAL idle_in_transaction_session_timeout = " + Math.min(Integer.MAX_VALUE, maxIdle.toMillis()));
+        + " SET LOCAL idle_in_transaction_session_timeout = "
+        + Math.min(Integer.MAX_VALUE, maxIdle.toMillis()));
   }
 
   // ---- queries and writes
@@ -149,7 +154,8 @@ final class PostgreSqlDialect extends Dialect {
       throws SQLException {
     for (List<String> some : Statements.portions(keys)) {
       Object array = some.toArray(String[]::new);
-      PostgreSqlPlans.query(connection, select + " = ANY (?::text[])" + suffix, List.of(array), action);
+      PostgreSqlPlans.query(
+          connection, select + " = ANY (?::text[])" + suffix, List.of(array), action);
     }
   }
 
@@ -180,7 +186,8 @@ final class PostgreSqlDialect extends Dialect {
   }
 
   @Override
-  public void deleteFromOutbox(Connection connection, String cluster, List<Row> rows) throws SQLException {
+  public void deleteFromOutbox(Connection connection, String cluster, List<Row> rows)
+      throws SQLException {
     String[] subjects = rows.stream().map(Row::subject).toArray(String[]::new);
     String[] ids = rows.stream().map(Row::id).toArray(String[]::new);
     PostgreSqlPlans.update(connection, DELETE_FROM_OUTBOX, List.of(cluster, subjects, ids, ids));

@@ -8,7 +8,8 @@ import java.util.List;
 /** The SQL of Microsoft SQL Server. */
 final class SqlServerDialect extends Dialect {
 
-  private static final SessionSetting LOCK_MILLIS = new SessionSetting("@@LOCK_TIMEOUT", "SET LOCK_TIMEOUT ");
+  private static final SessionSetting LOCK_MILLIS =
+      new SessionSetting("@@LOCK_TIMEOUT", "SET LOCK_TIMEOUT ");
 
   @Override
   String bytesType() {

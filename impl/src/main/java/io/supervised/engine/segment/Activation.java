@@ -12,13 +12,10 @@ import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.child.entity.Succession;
-import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Version;
 import io.supervised.event.ChildEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -335,74 +332,34 @@ public final class Activation {
     return decision.whenReplicated();
   }
 
-  /**
-   * Replicates the state of an activation, unless that has ended.
-   *
-   * @param unchangedSince the version to retain for a state that was only restored; null for a new one
-   */
-  public CompletionStage<WriteOutcome> writeState(
-      Token activation, Snapshot state, @Nullable Version unchangedSince) {
-    if (hasEnded(activation)) {
-      return WriteOutcome.ACTIVATION_ENDED.completed();
-    } else if (aheadOfEntry) {
-      return writeAfterEntry(activation, state, unchangedSince);
-    } else if (ownsState()) {
-      updateWork(PendingWork.of(state));
-      uncommittedSuccessor = false;
-      if (unreported && (!work.inUnit() || EntityRecord.of(state) != EntityRecord.NONE)) {
-        reportCreation(activation);
-      }
-      return withDueTime(
-          notingState(context.states().write(name, stateEntry(state, unchangedSince))));
-    }
-    if (PendingWork.of(state).inUnit()) {
-      // a vote or a decision that no one can read must not count
-      return WriteOutcome.ACTIVATION_ENDED.completed();
-    }
-    boolean endedHere = grant.owns(decision.entry().decided().grant());
-    if (endedHere && LedgerSection.of(state) != null) {
-      // again, for the receipt of a message that was in progress
-      decision.deleteStateWhenReplicated();
-    }
-    return endedHere
-        ? decision
-            .whenReplicated()
-            .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
-        : WriteOutcome.SUPERSEDED.completed();
+  /** The writes of the states of its instances. */
+  public StateWrites states() {
+    return new StateWrites(this, name, grant, context, decision, record);
   }
 
-  /**
-   * A passivation by an earlier holder can arrive at any time, and wins against mere reports. Nothing would then wake
-   * the child for the work that it has gained here, so this holder first makes the decision its own.
-   */
-  private void updateWork(PendingWork next) {
-    boolean hasGained = phase != Phase.STARTING && !next.isNone() && !next.equals(work);
-    work = next;
-    if (hasGained
-        && decision.desired() instanceof DesiredState.Started
-        && !grant.owns(decision.entry().decided().grant())
-        && context
-            .node()
-            .bean(record.spec())
-            .flatMap(bean -> bean.policy().onDemand())
-            .isPresent()) {
-      decision.make(decision.desired(), decision.entry().report());
-    }
+  UUID startId() {
+    return startId;
   }
 
-  /** A state must never be stored without its entry. An instance that stops before that has run no call, and so has nothing to save. */
-  private CompletionStage<WriteOutcome> writeAfterEntry(
-      Token activation, Snapshot state, @Nullable Version unchangedSince) {
-    if (phase == Phase.STOPPING) {
-      return WriteOutcome.ACTIVATION_ENDED.completed();
+  boolean isStarting() {
+    return phase == Phase.STARTING;
+  }
+
+  boolean isStopping() {
+    return phase == Phase.STOPPING;
+  }
+
+  /** Whether it has begun for a passivated child. */
+  boolean wasWoken() {
+    return woken;
+  }
+
+  /** Called before a state of its own is written. */
+  void onWriting(Token activation, Snapshot state) {
+    uncommittedSuccessor = false;
+    if (unreported && (!work.inUnit() || EntityRecord.of(state) != EntityRecord.NONE)) {
+      reportCreation(activation);
     }
-    return decision.whenReplicated().thenCompose(known -> {
-      if (!known || hasEnded(activation)) {
-        return WriteOutcome.ACTIVATION_ENDED.completed();
-      }
-      onEntryReplicated();
-      return writeState(activation, state, unchangedSince);
-    });
   }
 
   /** The report precedes the first state, as it does for any other child. */
@@ -411,43 +368,6 @@ public final class Activation {
       reportActive(activation, true);
     }
     unreported = false;
-  }
-
-  /**
-   * As {@link #writeState}, for a state that the store is known to have. After a failover it is written nevertheless, which fences a late write of the previous holder. A
-   * passivated child has no such write in flight.
-   */
-  public CompletionStage<WriteOutcome> keepState(Token activation, Snapshot state) {
-    if (!woken || hasEnded(activation) || !ownsState() || !context.storage().mayWrite()) {
-      return writeState(activation, state, null);
-    }
-    work = PendingWork.of(state);
-    return withDueTime(notingState(WriteOutcome.REPLICATED.completed()));
-  }
-
-  /** The next write of the entry records the state, so that it costs no write of its own. */
-  private CompletionStage<WriteOutcome> notingState(CompletionStage<WriteOutcome> write) {
-    if (record.hasState() || !context.storage().isArchived()) {
-      return write;
-    }
-    UUID owner = startId;
-    return write.thenApply(outcome -> {
-      if (outcome == WriteOutcome.REPLICATED && owner.equals(decision.startId())) {
-        record.stateStored();
-      }
-      return outcome;
-    });
-  }
-
-  /** The last snapshot follows the decision to passivate, and may change the time to wake the child. */
-  private CompletionStage<WriteOutcome> withDueTime(CompletionStage<WriteOutcome> write) {
-    if (!(decision.desired() instanceof DesiredState.Passivated passivated)
-        || passivated.work().equals(work)) {
-      return write;
-    }
-    decision.passivate(startId, work);
-    return write.thenCombine(
-        decision.whenReplicated(), (outcome, known) -> known ? outcome : WriteOutcome.LEASE_LOST);
   }
 
   /** Leaves a record to the next activation, unless this one has ended. */
@@ -466,18 +386,8 @@ public final class Activation {
     return work;
   }
 
-  /**
-   * Assigns a state the next version without writing it; empty if the activation has ended. A child that terminates itself still commits its last
-   * transaction, with an empty state.
-   */
-  public Optional<ChildEntry> reserveState(Token activation, Snapshot state) {
-    PendingWork reserved = PendingWork.of(state);
-    if (hasEnded(activation) || (reserved.inUnit() && !ownsState())) {
-      return Optional.empty();
-    } else if (reserved.inUnit()) {
-      work = reserved;
-    }
-    return Optional.of(stateEntry(ownsState() ? state : Snapshot.DROPPED, null));
+  void setWork(PendingWork next) {
+    work = next;
   }
 
   /** Whether a tombstone could delete the intent or the decision of a unit of work. Without an instance, only {@link #findUnits} rules that out. */
@@ -512,21 +422,7 @@ public final class Activation {
     }
   }
 
-  private boolean ownsState() {
-    return (decision.entry().shouldRun()
-            || decision.isMoving()
-            || decision.entry().isPassivated())
-        && !isOfAnotherStart();
-  }
-
-  private ChildEntry stateEntry(Snapshot state, @Nullable Version unchangedSince) {
-    Version now = grant.nextWrite();
-    Snapshot next = state.lineageRound() == 0 ? state.withLineage(now.grant().round()) : state;
-    DesiredState saved = new DesiredState.SavedState(startId, next);
-    return new ChildEntry(saved, unchangedSince == null ? now : unchangedSince, now, null);
-  }
-
-  private boolean hasEnded(Token activation) {
+  boolean hasEnded(Token activation) {
     return !hasInstance() || !activation.equals(token);
   }
 

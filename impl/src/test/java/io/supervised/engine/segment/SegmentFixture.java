@@ -228,7 +228,11 @@ public final class SegmentFixture implements PlainSegmentServices {
     ChildController controller = segment.controller(child);
     return controller == null
         ? CompletableFuture.completedStage(false)
-        : controller.activation().writeState(token, state, null).thenApply(WriteOutcome::isSafe);
+        : controller
+            .activation()
+            .states()
+            .write(token, state, null)
+            .thenApply(WriteOutcome::isSafe);
   }
 
   void passivate(String child) {

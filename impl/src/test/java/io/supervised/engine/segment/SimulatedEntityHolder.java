@@ -97,7 +97,8 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
     var _ = entity
         .request
         .activation()
-        .writeState(entity.request.token(), new Snapshot(0, new byte[] {(byte) calls}), null)
+        .states()
+        .write(entity.request.token(), new Snapshot(0, new byte[] {(byte) calls}), null)
         .thenAccept(outcome -> {
           if (outcome.isSafe()) {
             simulation.acknowledged.merge(start, calls, Math::max);

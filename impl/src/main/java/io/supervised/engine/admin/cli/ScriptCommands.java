@@ -49,8 +49,7 @@ final class ScriptCommands {
       if (outbox) {
         return print("-- The nodes can keep running.\n" + Tables.OUTBOX.script(dialect));
       } else if (queries) {
-        return print(
-            "-- The nodes can keep running.\n" + dialect.scriptForQueries(true));
+        return print("-- The nodes can keep running.\n" + dialect.scriptForQueries(true));
       } else if (upgrade) {
         return print(
             "-- Run each statement in a transaction of its own. The nodes can keep running.\n"

@@ -55,6 +55,8 @@ record CallStatistics(Map<String, LiveChild> children, NodeMetrics metrics, bool
   private Map<String, ChildWork> work(Collection<String> named) {
     return among(named)
         .collect(Collectors.toMap(
-            child -> child.plan().name(), child -> child.calls().work(), (one, next) -> next));
+            child -> child.plan().name(),
+            child -> child.calls().watchdog().work(),
+            (one, next) -> next));
   }
 }

@@ -3,10 +3,6 @@ package io.supervised.engine.child.activation;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Waits;
-import io.supervised.engine.child.ChildWork;
-import io.supervised.engine.child.StackOf;
-import io.supervised.engine.child.StuckCallException;
-import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
@@ -21,7 +17,6 @@ import io.supervised.engine.child.executor.BackgroundSlots.Slot;
 import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
-import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.AsyncResults;
 import io.supervised.engine.child.mailbox.CallCompletion;
 import io.supervised.engine.child.mailbox.Callee;
@@ -32,7 +27,6 @@ import io.supervised.engine.child.mailbox.Mailbox;
 import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.child.mailbox.RunningCalls;
 import io.supervised.engine.child.mailbox.RunningCalls.Running;
-import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.WriteOutcome;
@@ -41,19 +35,14 @@ import io.supervised.spi.Superseded;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
+/** Queues and runs the calls of one activation. Thread-safe. */
 public final class ChildCalls implements Callee, CommitContext.Turn {
 
   /** A waiting call takes a thread, and keeps its own child active. */
@@ -466,68 +455,8 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     return isBusyFor(0) ? OptionalLong.empty() : OptionalLong.of(lastUse);
   }
 
-  /**
-   * Logs each stuck call once, and replaces the child if a call exceeds the abandon limit. Returns whether any call is
-   * running.
-   */
-  boolean checkStuckCalls(StuckCallLimits limits) {
-    running.forEach(call -> {
-      if (limits.isStuck(call.nanos())) {
-        reportLong(call);
-      }
-      if (limits.shouldAbandon(call.nanos())) {
-        abandon(call);
-      }
-    });
-    return running.hasRunning();
-  }
-
-  /** Background work may take long by design, so it counts as stuck only if it holds up a call. */
-  private void reportLong(Running call) {
-    if (call.isBackground() && !mailbox.hasWaitingCall()) {
-      if (call.markNoticed()) {
-        host.failures()
-            .notice(
-                bean().name(),
-                "long work",
-                () -> WorkLog.LOG.runsLong(methodOf(call), child.plan().name(), seconds(call)));
-      }
-    } else if (call.markReported()) {
-      reportStuck(call);
-    }
-  }
-
-  private String methodOf(Running call) {
-    return Objects.requireNonNullElseGet(
-        call.awaitedMethod(), () -> StackOf.method(call.thread(), child.bean().type()));
-  }
-
-  private void reportStuck(Running call) {
-    String name = child.plan().name();
-    String method = call.awaitedMethod();
-    if (method == null) {
-      ChildLog.LOG.stuck(
-          name,
-          child.node(),
-          child.token(),
-          seconds(call),
-          Thrown.printable(StackOf.thread(call.thread())));
-    } else {
-      ChildLog.LOG.stuckStage(method, name, child.node(), seconds(call));
-    }
-  }
-
-  /** Crashes the child, so that the next activation starts without waiting for the call. */
-  private void abandon(Running call) {
-    Duration time = seconds(call);
-    Throwable stack = StackOf.thread(call.thread());
-    ActivationEnd.FailureMessage replaced =
-        (name, node, token, cause) -> ChildLog.LOG.replaced(name, node, token, time, stack);
-    child.end().crashByStuckCall(new StuckCallException(time, stack), call.isExclusive(), replaced);
-  }
-
-  private static Duration seconds(Running call) {
-    return Duration.ofNanos(call.nanos()).truncatedTo(ChronoUnit.SECONDS);
+  CallWatchdog watchdog() {
+    return new CallWatchdog(child, host.failures());
   }
 
   // ---- statistics
@@ -574,14 +503,6 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
   /** The latencies of the last minute; empty if calls are not counted. */
   LatencyHistogram latencies(long now) {
     return recent == null ? LatencyHistogram.EMPTY : recent.latencies(now);
-  }
-
-  /** The queued and running calls. */
-  ChildWork work() {
-    Map<String, Long> methods = new TreeMap<>();
-    running.forEach(call ->
-        methods.merge(methodOf(call), TimeUnit.NANOSECONDS.toMillis(call.nanos()), Math::max));
-    return new ChildWork(mailbox.waiting(), methods);
   }
 
   // ---- moves

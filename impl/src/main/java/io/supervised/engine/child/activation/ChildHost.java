@@ -429,7 +429,7 @@ public final class ChildHost {
     }
     called = false;
     for (LiveChild child : children.values()) {
-      if (child.calls().checkStuckCalls(limits)) {
+      if (child.calls().watchdog().check(limits)) {
         called = true;
       }
     }

@@ -10,7 +10,6 @@ import io.supervised.engine.child.bean.ObservedInstance;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one call and commits or rolls back its changes before the caller gets the result. Used by one thread at a time.
+ * Runs one call, and gives its caller the result or the failure once its {@link CallChanges} are committed or rolled back. Used by one thread at a time.
  */
 public final class CallCommit {
   private static final int WAITING_IF_POPULAR = 3;
@@ -38,32 +37,17 @@ public final class CallCommit {
   private final CallMode mode;
   private final @Nullable ReceiptRecorder receipt;
   private final List<CommitParticipant> participants;
-  private final int ledgerChanges;
-
-  /** Whether the call creates its entity if it commits. */
-  private final boolean creates;
-
+  private final CallChanges changes;
   private final HeldEvents.Batch events;
 
   /** Null if the call is read-only. */
   private final @Nullable CallTransactions transactions;
 
-  /** The state before a call that is atomic or has a receipt. */
-  private @Nullable Snapshot savepoint;
-
-  /** Whether other calls may have run since this one began. */
-  private boolean sharedTurn;
-
   /** The transactional method that has ended last. */
   private @Nullable Method ended;
 
-  /** Whether the call fails because the state row has not confirmed the reported outcome of its transaction. */
-  private boolean corrected;
-
   /** Whether the call has failed only to run again on this instance. */
   private boolean repeats;
-
-  private boolean committed;
 
   /** Null until the method needs the record. */
   private @Nullable OutsideEffects effects;
@@ -74,10 +58,6 @@ public final class CallCommit {
   /** Throw if the call must not commit. */
   private List<Runnable> conditions = List.of();
 
-  /** The checkpoint before the call; null if the next one cannot show what it has changed. */
-  private @Nullable Snapshot before;
-
-  private boolean undone;
   private boolean keptEvents;
 
   /** The code of a call. */
@@ -106,12 +86,10 @@ public final class CallCommit {
     this.participants = participants;
     this.child = child;
     this.mode = mode;
-    StateKeeper keeper = child.keeper();
-    this.creates = mode.creates() && child.creation().isPending();
-    this.events = child.events().open(!mode.concurrent());
     this.receipt = receipt;
-    this.ledgerChanges = keeper == null ? 0 : keeper.ledger().changes();
     this.transactions = mode.readOnly() ? null : new CallTransactions(child, this, mode.atomic());
+    this.changes = new CallChanges(child, mode, receipt, transactions);
+    this.events = changes.events();
   }
 
   /** The call whose method runs on this thread. */
@@ -155,7 +133,7 @@ public final class CallCommit {
         return committed;
       }
       failIfMisreported(null);
-      apply(result, null);
+      changes.apply(result, null);
       return reply(result);
     } finally {
       RUNNING.set(outer);
@@ -163,6 +141,29 @@ public final class CallCommit {
       if (!pending) {
         end();
       }
+    }
+  }
+
+  private void begin() {
+    StateKeeper keeper = child.keeper();
+    if (receipt != null) {
+      child.requireKeeper().snapshotLock().reserve();
+    }
+    participants.forEach(CommitParticipant::begin);
+    changes.begin(keeper);
+  }
+
+  /** Releases the snapshots, and discards the events and the entity that the call has not committed. */
+  private void end() {
+    for (CommitParticipant each : participants) {
+      each.ended(changes.isCommitted());
+    }
+    events.close();
+    if (receipt != null) {
+      child.requireKeeper().snapshotLock().release();
+    }
+    if (changes.leavesEntityUncreated() && !child.isLocked() && !isInDoubt() && !repeats) {
+      Waits.join(child.requestTermination()); // if that fails, it ends as an idle child
     }
   }
 
@@ -203,7 +204,7 @@ public final class CallCommit {
   private void failIfMisreported(@Nullable Throwable thrown) {
     RuntimeException correction = transactions == null ? null : transactions.correction(thrown);
     if (correction != null) {
-      corrected = true;
+      changes.markCorrected();
       if (!isInDoubt()) {
         finish(null, correction);
       }
@@ -217,11 +218,11 @@ public final class CallCommit {
 
   private void fail(Throwable thrown) {
     failIfMisreported(thrown);
-    if (!isCrash(thrown)) {
+    if (!changes.isCrash(thrown)) {
       finish(null, thrown);
       return;
     }
-    freezeAfter(thrown);
+    changes.freezeAfter(thrown);
     child.ending().crash(thrown);
     StateKeeper keeper = child.keeper();
     if (keeper != null && mode.pipelined() && keeper.rules().replicatesEachCall()) {
@@ -231,7 +232,7 @@ public final class CallCommit {
 
   private <T> CompletionStage<T> finishAfter(CompletionStage<T> stage) {
     if (transactions == null) {
-      apply(null, null);
+      changes.apply(null, null);
       if (awaitWrite()) {
         child.terminateIfFinished();
       }
@@ -257,7 +258,7 @@ public final class CallCommit {
   private Executor completionExecutor() {
     StateKeeper keeper = child.keeper();
     if (keeper == null && !mode.atomic()) { // the stage may yet use the ledger
-      sharedTurn = true;
+      changes.markTurnShared();
       return task -> {
         if (child.keeper() == null) {
           task.run();
@@ -266,11 +267,11 @@ public final class CallCommit {
         }
       };
     }
-    boolean reversible = needsTurn();
+    boolean reversible = changes.needsTurn();
     if (reversible && !mode.concurrent()) {
       return child.turn().extendTurn();
     }
-    sharedTurn = true;
+    changes.markTurnShared();
     if (!reversible
         && keeper != null
         && keeper.rules().replicatesEachCall()
@@ -285,7 +286,7 @@ public final class CallCommit {
   private <T> void finish(CompletableFuture<T> result, T value, @Nullable Throwable thrown) {
     if (thrown instanceof StageExpiredException expired) {
       // A rollback is not enough: the stage could change the instance during any later call.
-      freezeAfter(expired);
+      changes.freezeAfter(expired);
       child.reload();
       end();
       result.completeExceptionally(requireNonNull(expired.getCause()));
@@ -315,7 +316,7 @@ public final class CallCommit {
   }
 
   private void finish(@Nullable Object result, @Nullable Throwable thrown) {
-    apply(result, thrown);
+    changes.apply(result, thrown);
     keptEvents = !events.isEmpty();
     boolean durable = awaitWrite();
     events.commit();
@@ -326,7 +327,7 @@ public final class CallCommit {
 
   /** Replicates the checkpoint; false if the call does not need that. */
   private boolean awaitWrite() {
-    boolean durable = isDurable();
+    boolean durable = changes.isDurable();
     if (durable) {
       child.requireKeeper().replication().writeAndAwait();
     }
@@ -335,7 +336,7 @@ public final class CallCommit {
 
   @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
   private @Nullable Object reply(@Nullable Object result) {
-    if (!isDurable()) {
+    if (!changes.isDurable()) {
       events.commit();
       return result;
     }
@@ -416,7 +417,8 @@ public final class CallCommit {
     if (refusal == null) {
       return thrown;
     }
-    boolean hadEffect = mayHaveKeptChange()
+    boolean hadEffect = keptEvents
+        || changes.mayHaveKeptAny()
         || (!mode.readOnly() && Refusals.isUnobserved(refusal))
         || (effects != null && effects.exist());
     if (!hadEffect) {
@@ -428,22 +430,7 @@ public final class CallCommit {
         : Refusals.afterEffect(child.childName(), thrown);
   }
 
-  private boolean mayHaveKeptChange() {
-    StateKeeper keeper = child.keeper();
-    if (keptEvents || (transactions != null && transactions.hasCommitted())) {
-      return true;
-    } else if (keeper == null || undone || mode.readOnly()) {
-      return false;
-    } else if (child.isStateless()) {
-      return keeper.ledger().changes() != ledgerChanges;
-    }
-    // An equal state proves nothing if another call may have reversed the change.
-    return !keeper.checkpoint().hasSameContent(before)
-        || keeper.failure().isPresent()
-        || !events.wasAlone();
-  }
-
-  // ---- the changes of the call to the state and the ledger
+  // ---- for the transactions of the call
 
   @Nullable
   CallTransactions transactions() {
@@ -454,32 +441,12 @@ public final class CallCommit {
     return events;
   }
 
-  /** Whether the call may still be undone or lacks its receipt, so that no other call may take a checkpoint. */
-  private boolean needsTurn() {
-    return mode.atomic() || receipt != null || (transactions != null && transactions.isUnsettled());
-  }
-
-  /**
-   * A concurrent call of a bean without state has nothing of its own to undo, and must not undo what others add to the
-   * ledger.
-   */
-  boolean isExemptFromRollback() {
-    return mode.concurrent() && child.isStateless();
+  CallChanges changes() {
+    return changes;
   }
 
   boolean isConcurrent() {
     return mode.concurrent();
-  }
-
-  /** Whether the reply waits for replication. */
-  boolean isDurable() {
-    StateKeeper state = child.keeper();
-    return state != null
-        && (state.rules().replicatesEachCall()
-            || creates
-            || receipt != null
-            || !events.isEmpty()
-            || state.ledger().changes() != ledgerChanges);
   }
 
   void methodEnded(Method method, @Nullable Object result, @Nullable Throwable thrown) {
@@ -504,223 +471,5 @@ public final class CallCommit {
     if (receipt != null) {
       receipt.prepareTransaction();
     }
-  }
-
-  /** Releases the snapshots, and discards the events and the entity that the call has not committed. */
-  private void end() {
-    for (CommitParticipant each : participants) {
-      each.ended(committed);
-    }
-    events.close();
-    if (receipt != null) {
-      child.requireKeeper().snapshotLock().release();
-    }
-    if (creates && child.creation().isPending() && !child.isLocked() && !isInDoubt() && !repeats) {
-      Waits.join(child.requestTermination()); // if that fails, it ends as an idle child
-    }
-  }
-
-  /** The call, or a transaction in it, can no longer be undone. */
-  void committed() {
-    committed = true;
-    if (creates && child.isLocked()) {
-      child.creation().promise();
-    } else if (creates) {
-      child.creation().commit();
-    }
-  }
-
-  private void begin() {
-    StateKeeper keeper = child.keeper();
-    if (receipt != null) {
-      child.requireKeeper().snapshotLock().reserve();
-    }
-    participants.forEach(CommitParticipant::begin);
-    if (keeper != null
-        && (mode.atomic() || receipt != null)
-        && !mode.readOnly()
-        && !isExemptFromRollback()) {
-      savepoint = keeper.savepoint();
-      if (savepoint == null) {
-        throw ChildLog.LOG.noSavepoint(child.childName(), whyUnsaved(keeper));
-      }
-      before = savepoint;
-    } else if (keeper != null
-        && !mode.readOnly()
-        && keeper.rules().hasCheckpoints()
-        && keeper.isCurrent()) {
-      before = keeper.checkpoint();
-    }
-  }
-
-  /** Whether a failure of the method ends the activation. */
-  private boolean isCrash(Throwable thrown) {
-    return !(isReversed(thrown) && thrown instanceof Exception)
-        && (child.ending().isCrash(thrown) || isRefusal(thrown));
-  }
-
-  /** Fixes the checkpoint that the next activation starts from. */
-  private void freezeAfter(Throwable thrown) {
-    StateKeeper keeper = child.keeper();
-    if (keeper != null && transactions != null) {
-      Snapshot target = transactions.rollbackTarget(thrown, true);
-      if (target != null) {
-        keeper.freezeAt(target);
-      } else if (keeper.rules().hasCheckpoints()
-          || mode.atomic()
-          || isDurable()
-          || isRefusal(thrown)
-          || transactions.isUnsettled()) {
-        keeper.freeze(); // an activation that is already stopping would save the half-changed state
-      }
-    }
-  }
-
-  /** Whether the bean could not add a reminder or message. Its other changes must not commit alone. */
-  private boolean isRefusal(Throwable thrown) {
-    StateKeeper keeper = child.keeper();
-    return keeper != null && keeper.ledger().isRefusal(thrown);
-  }
-
-  /** Whether a failure returns the running instance to its state before the call. */
-  private boolean isReversed(Throwable thrown) {
-    return mode.atomic()
-        || (corrected && !sharedTurn)
-        || (isRefusal(thrown)
-            && !sharedTurn
-            && child.requireKeeper().isCurrent()
-            && !child.hasConcurrentWriters());
-  }
-
-  private void apply(@Nullable Object result, @Nullable Throwable thrown) {
-    events.adopt();
-    StateKeeper state = child.keeper();
-    if (thrown != null && mode.atomic() && (state == null || transactions == null)) {
-      events.rollBack(); // there is no state to undo
-    }
-    if (state == null) {
-      return;
-    }
-    state.markUsed();
-    if (transactions == null) {
-      if (!mode.concurrent() && (state.ledger().changes() != ledgerChanges || !events.isEmpty())) {
-        checkpoint(state);
-      }
-      return;
-    }
-    boolean reversed = thrown != null && isReversed(thrown);
-    Snapshot target = transactions.rollbackTarget(thrown, reversed);
-    if (reversed) {
-      undo(state);
-      return;
-    } else if (target != null) {
-      state.rollBack(target);
-    }
-    if (receipt != null && (target == null || thrown == null)) {
-      receipt.commit(result, thrown, () -> state.hasState(requireNonNull(savepoint)));
-      checkpoint(state);
-    } else if (target == null) {
-      checkpointWithoutReceipt(state);
-    }
-    if (target == null) {
-      committed();
-    }
-  }
-
-  private void undo(StateKeeper state) {
-    events.rollBack();
-    if (isExemptFromRollback()) {
-      return;
-    }
-    undone = true;
-    if (receipt != null && child.hasConcurrentWriters() && !state.hasState(state.checkpoint())) {
-      // A rollback would discard their changes without their callers noticing.
-      state.freeze();
-      child.reload();
-      return;
-    }
-    Snapshot committed = transactions == null ? null : transactions.lastCommitted();
-    state.rollBack(
-        committed != null ? committed : savepoint != null ? savepoint : state.checkpoint());
-  }
-
-  private void checkpointWithoutReceipt(StateKeeper state) {
-    if (state.rules().isStateless() && !isDurable()) {
-      return;
-    }
-    if (!mode.concurrent()) {
-      checkpoint(state);
-      return;
-    }
-    try {
-      state.snapshotLock().runUnreserved(() -> checkpoint(state));
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      throw child.outcomeUnknown("the thread was interrupted before the checkpoint");
-    }
-  }
-
-  private void checkpoint(StateKeeper state) {
-    boolean reversible =
-        !mode.concurrent() && !sharedTurn && state.isCurrent() && !child.hasConcurrentWriters();
-    state.markStale();
-    boolean saved;
-    if (mode.atomic() || isDurable()) {
-      saved = checkpointOrUndo(state, reversible);
-    } else if (state.rules().hasCheckpoints() || child.ending().isStopping()) {
-      // An unsaved state stays in the instance for as long as that runs.
-      saved = checkpointOrRefuse(state, reversible)
-          || !(child.ending().isStopping() || state.isFrozen());
-    } else {
-      saved = !state.isFrozen();
-    }
-    if (!saved) {
-      throw child.outcomeUnknown(whyUnsaved(state));
-    }
-  }
-
-  /**
-   * Fails a call that leaves an unsupported value in the state; returns false for any other failure.
-   *
-   * @param reversible whether the checkpoint lacks only the changes of this call
-   */
-  private boolean checkpointOrRefuse(StateKeeper state, boolean reversible) {
-    try {
-      return state.takeCheckpoint();
-    } catch (Exception | Error failed) {
-      boolean unsupported = StateKeeper.isUnsupportedValue(failed);
-      if (unsupported && reversible) {
-        undo(state);
-        throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
-      }
-      state.report(failed);
-      if (unsupported) {
-        throw child.outcomeUnknown(failed.toString());
-      }
-      return false;
-    }
-  }
-
-  private boolean checkpointOrUndo(StateKeeper state, boolean reversible) {
-    try {
-      return state.takeCheckpoint();
-    } catch (Exception | Error failed) {
-      if (mode.atomic()
-          || receipt != null
-          || (reversible && StateKeeper.isUnsupportedValue(failed))) {
-        undo(state);
-        throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
-      }
-      state.freeze();
-      child.ending().failState(failed);
-      throw child.outcomeUnknown(failed.toString());
-    }
-  }
-
-  private static String whyUnsaved(StateKeeper state) {
-    return state
-        .failure()
-        .map(failure -> failure.cause().toString())
-        .orElse(WriteOutcome.ACTIVATION_ENDED.description());
   }
 }

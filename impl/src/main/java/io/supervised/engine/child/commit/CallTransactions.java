@@ -96,7 +96,7 @@ public final class CallTransactions {
     call.beginTransaction(midCall);
     settle(null);
     call.events().beginTransaction(midCall);
-    if (!call.isExemptFromRollback()) {
+    if (!call.changes().isExemptFromRollback()) {
       withoutTracking(() -> savepoint = midCall ? presentState() : keeper().savepoint());
     }
     open = transaction;
@@ -134,7 +134,7 @@ public final class CallTransactions {
 
   /** The transaction is about to commit. Throws, and so prevents that, if the call would be undone afterwards. */
   public void prepare() {
-    if (call.isExemptFromRollback()) {
+    if (call.changes().isExemptFromRollback()) {
       return;
     }
     if (keeper().isFrozen()) {
@@ -142,7 +142,7 @@ public final class CallTransactions {
     }
     child.awaitOutput();
     call.prepareLedger();
-    if (atomic || call.isDurable()) {
+    if (atomic || call.changes().isDurable()) {
       withoutTracking(this::prepareState);
     }
   }
@@ -233,12 +233,12 @@ public final class CallTransactions {
     Transaction.Outcome outcome = outcome(thrown);
     if (outcome == Transaction.Outcome.COMMITTED) {
       call.events().keep();
-      call.committed();
+      call.changes().committed();
       anyCommitted = true;
     } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
       call.events().rollBackTransaction();
     }
-    if (call.isExemptFromRollback()) {
+    if (call.changes().isExemptFromRollback()) {
       return null;
     }
     if (outcome == Transaction.Outcome.COMMITTED) {
@@ -260,7 +260,7 @@ public final class CallTransactions {
     keeper().markUsed();
     keeper().markStale();
     lastCommitted = keeper().savepoint();
-    if (call.isDurable()) {
+    if (call.changes().isDurable()) {
       var _ = keeper().replication().write();
     }
   }

@@ -288,8 +288,8 @@ public final class IndexTable implements DerivedRows {
     List<Sql> faults = new ArrayList<>(List.of(seal.isBroken(epoch)));
     stale("1", type, fields, 1).forEach(states -> faults.add(states.within("(", ") IS NOT NULL")));
     faults.add(Sql.of(
-        "(SELECT 1 FROM supervised_index WHERE state_id = ? ORDER BY term" + dialect().limit(1)
-            + ") IS NULL",
+        "(SELECT 1 FROM supervised_index WHERE state_id = ? ORDER BY term"
+            + dialect().limit(1) + ") IS NULL",
         definitions.idOf(type.signatures())));
     return Sql.join(" OR ", faults);
   }

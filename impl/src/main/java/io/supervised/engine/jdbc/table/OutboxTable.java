@@ -161,7 +161,8 @@ final class OutboxTable implements OutboxRows {
     Dialect dialect = Dialect.of(connection);
     String first = " ORDER BY " + order + dialect.limit(rows);
     List<T> found = new ArrayList<>();
-    dialect.queryOutbox(connection, columns, cluster, subjects, first, row -> found.add(reader.read(row)));
+    dialect.queryOutbox(
+        connection, columns, cluster, subjects, first, row -> found.add(reader.read(row)));
     return found;
   }
 
@@ -181,10 +182,11 @@ final class OutboxTable implements OutboxRows {
 
   @Override
   public void delete(List<Row> rows) throws Exception {
-    var _ = TransactionRunner.repeatingOnConflict(() -> transactions.autoCommitting(limit, connection -> {
-      Dialect.of(connection).deleteFromOutbox(connection, cluster, rows);
-      return true;
-    }));
+    var _ = TransactionRunner.repeatingOnConflict(() ->
+        transactions.autoCommitting(limit, connection -> {
+          Dialect.of(connection).deleteFromOutbox(connection, cluster, rows);
+          return true;
+        }));
   }
 
   private <V> V reading(Callable<V> read) throws Exception {

@@ -250,7 +250,8 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   boolean updateInTransaction(Row row) throws SQLException {
     // compared here, since an ordering in SQL would depend on the collation
     // A locking read returns the latest newness even if the transaction reads from a snapshot.
-    String locking = Dialect.of(connection).lockingQuery("SELECT newness FROM supervised_entry", "id = ?");
+    String locking =
+        Dialect.of(connection).lockingQuery("SELECT newness FROM supervised_entry", "id = ?");
     List<String> stored = Statements.texts(connection, locking, row.id());
     return !stored.isEmpty()
         && stored.get(0).compareTo(row.newness()) < 0

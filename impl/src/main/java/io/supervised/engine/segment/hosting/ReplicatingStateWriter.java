@@ -208,8 +208,8 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
       return WriteOutcome.ACTIVATION_ENDED.completed();
     }
     CompletionStage<WriteOutcome> outcome = stored
-        ? request.activation().keepState(request.token(), state)
-        : request.activation().writeState(request.token(), state, unchangedSince);
+        ? request.activation().states().keep(request.token(), state)
+        : request.activation().states().write(request.token(), state, unchangedSince);
     shared.children.background().observe(outcome);
     Commit previous = lastCommit.getAndSet(new Commit(state, outcome));
     revisions.written(previous == null ? Snapshot.NONE : previous.record(), state);
@@ -288,7 +288,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   private Optional<ChildEntry> reserveNow(Snapshot state) {
     return writes.isRetired()
         ? Optional.empty()
-        : request.activation().reserveState(request.token(), state);
+        : request.activation().states().reserve(request.token(), state);
   }
 
   @Override

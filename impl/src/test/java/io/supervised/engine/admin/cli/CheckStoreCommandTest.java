@@ -74,7 +74,8 @@ public class CheckStoreCommandTest {
     try (TestDatabase h2 = new TestDatabase()) {
       ScratchTables scratch = new ScratchTables(() ->
           TestDatabase.overriding(h2.source().getConnection(), "rollback", Connection::commit));
-      h2.execute(scratch.rename(Tables.ENTRY.create(DialectName.H2.dialect()).replace("BLOB", "BLOB(1M)")));
+      h2.execute(scratch.rename(
+          Tables.ENTRY.create(DialectName.H2.dialect()).replace("BLOB", "BLOB(1M)")));
 
       assertThat(new StoreCheck(scratch).run())
           .filteredOn(result -> !result.hasPassed())

@@ -50,7 +50,7 @@ class HeldReplyTest {
     fixture.begin("add");
     fixture.awaitEvents("started", "kept");
     awaitNoThread();
-    assertThat(fixture.activation().calls().work().waiting()).isEqualTo(1);
+    assertThat(fixture.activation().calls().watchdog().work().waiting()).isEqualTo(1);
 
     replicated.complete(true);
 

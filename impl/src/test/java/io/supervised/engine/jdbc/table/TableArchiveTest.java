@@ -179,7 +179,8 @@ class TableArchiveTest {
       dump.commit();
       EntryIndexes.addColumns(owner);
       reading.executeQuery("SELECT id FROM supervised_entry").close();
-      if (!dialect.equals(DialectName.POSTGRESQL.dialect())) { // whose concurrent build blocks no write
+      if (!dialect.equals(
+          DialectName.POSTGRESQL.dialect())) { // whose concurrent build blocks no write
         assertThat(run(() -> EntryIndexes.create(owner)))
             .failsWithin(SOON)
             .withThrowableThat()
