@@ -563,6 +563,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   }
 
   void refuseUnlessBegun(RefusalReason reason, String detail) {
+    // Invariant S6: a call that has begun is not reported as refused.
     State before = state.getAndUpdate(from -> from == State.BEGUN ? from : State.ANSWERED);
     if (before.precedes(State.BEGUN)) {
       node.forget(this);

@@ -305,6 +305,7 @@ final class IncomingCalls {
 
   /** In a broken stream, the call would overtake a refused one. */
   boolean mayBegin(Arrival arrival) {
+    // Invariant S6: the calls of a caller keep their order.
     return !closed && !isBroken(arrival.caller(), arrival.id());
   }
 

@@ -44,6 +44,7 @@ public final class StreamFilter implements ObjectInputFilter {
       resolved = null;
       return Status.ALLOWED;
     }
+    // Invariant X1: a stream creates only objects of allowed classes.
     if (!allowed.allows(type) && !Surrogates.isSurrogate(type) && !allowed.allowsAsResolved(type)) {
       refuse(type.getTypeName());
       return Status.REJECTED;

@@ -46,6 +46,7 @@ final class AssignmentPass {
   }
 
   Step run() {
+    // Invariant L1: each pass grants the segments that have no live holder.
     table.values().removeIf(entry -> state.peers().isDead(entry.holder()));
     destinations.forEach(this::place);
     grantTheRest();
@@ -64,11 +65,13 @@ final class AssignmentPass {
         && (isDue(entry.holder(), wanted)
             || (SegmentDestinations.isMisplaced(state, segment, entry.holder())
                 && isGridSettled()))) {
+      // Invariant L2: a segment moves only if its destination has changed.
       move(segment, entry);
     }
   }
 
   private void grantIfInSync(int segment, NodeId to) {
+    // Invariant S1: only a node with all acknowledged entries receives a segment.
     if (isInSync(to)) {
       grant(segment, to);
     }

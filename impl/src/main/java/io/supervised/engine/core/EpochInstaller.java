@@ -112,6 +112,7 @@ final class EpochInstaller {
   }
 
   private static Step install(State state, EpochRecord next) {
+    // Invariant S9: the events are the difference between two decided epochs.
     List<Member> before = state.announced();
     State installed = RegistryCatchUp.updateInSync(state.installing(next));
     List<Member> removed = minus(before, next.members());

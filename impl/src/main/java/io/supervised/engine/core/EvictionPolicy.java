@@ -99,6 +99,7 @@ final class EvictionPolicy {
   }
 
   private static boolean isDeadOrFenced(State state, Ballot ballot, NodeId member) {
+    // Invariant S2: a member keeps its segments while it may have a lease.
     return state.peers().isDead(member)
         || (ballot.suspects().contains(member)
             && isFenced(state, ballot, member)); // against silence taken for death

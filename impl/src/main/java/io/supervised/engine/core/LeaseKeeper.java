@@ -31,6 +31,7 @@ final class LeaseKeeper {
 
   /** Runs first for every input, so that segments without a lease begin to close before the input is handled. */
   static Step lapse(State state) {
+    // Invariant S2: the children stop before the lease expires.
     if (!state.lease().inForce()
         || state.isLeasedFor(state.timing().stopEarly())) { // against running without a lease
       return Step.of(state);
@@ -114,6 +115,7 @@ final class LeaseKeeper {
     if (!state.isIn(renew.epoch()) || !epoch.has(from)) {
       return Step.of(state);
     }
+    // Invariant L3: a lapse counts only if this voter has its claim in the database.
     boolean lapsed = renew.lapsed()
         && DatabaseArbitration.holdsClaim(state); // against evictions during an outage
     State updated = state.with(

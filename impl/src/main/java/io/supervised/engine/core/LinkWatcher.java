@@ -196,6 +196,7 @@ public final class LinkWatcher {
     boolean anotherPending =
         !member.equals(links.excluded()) && state.member(links.excluded()).isPresent();
     long pause = anotherPending ? state.timing().silentAfter() : state.timing().retry();
+    // Invariant L4: the leader excludes one end of a broken link.
     Exclude command = exclusion(state, LinkGraph.confirmed(state), member);
     if (state.mono() - links.excludedAt() < pause
         || command.unreachable().isEmpty()) { // against broken links

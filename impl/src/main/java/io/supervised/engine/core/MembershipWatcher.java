@@ -222,6 +222,7 @@ final class MembershipWatcher {
   }
 
   private static long suspectSince(State state, NodeId id) {
+    // Invariant L2: a short pause makes no member a suspect.
     long silent = silentSince(state, id);
     Long lapsed = state.peers().lapsed().get(id);
     return lapsed == null ? silent : Math.min(silent, lapsed + state.timing().lease());

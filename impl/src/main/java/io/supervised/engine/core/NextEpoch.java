@@ -123,6 +123,7 @@ final class NextEpoch {
 
   /** Whether these members can currently admit the candidate. */
   static boolean canJoin(State state, Member candidate, List<Member> members) {
+    // Invariant L4: a candidate stays out while one of its links is broken.
     return refusalReason(candidate, members).isEmpty()
         && FormatLevels.refusalReason(candidate, state.epoch()).isEmpty()
         && hasRoom(state, candidate, members)

@@ -32,6 +32,7 @@ final class Proposer {
   static Step begin(State state) {
     ProposerState proposer = state.proposer();
     long promised = state.voterState().acceptor().promised().round();
+    // Invariant S4: tokens begin with the round, which increases with each epoch.
     long known = Math.max(proposer.highestRound(), promised); // against rounds used twice
     long round = 1 + Math.max(state.base().round(), known);
     if (state.epoch() == null) {

@@ -245,6 +245,7 @@ final class SegmentHolder {
       boolean kept = isKept(state, segment);
       boolean wanted = kept && state.lease().inForce();
       Segment after = wanted ? segment : toClose(segment);
+      // Invariant S4: each opening of a segment has a greater token.
       if (wanted && segment.phase() == Phase.CLOSED) {
         GrantId grant = segment.grant(); // against tokens of another epoch
         long restart = segment.token().restart() + 1; // against tokens used twice
@@ -254,6 +255,7 @@ final class SegmentHolder {
         changed.put(number, after);
         addEffect(number, after, effects);
       }
+      // Invariant S2: the next holder starts only after these children have stopped.
       if (!kept && !after.isInUse()) { // against releasing running segments
         drained.put(number, segment.grant());
       }

@@ -135,6 +135,7 @@ public record EntryVersions(Version decided, Version written) {
 
   /** The newer decision counts first, then the newer write. */
   boolean isNewerThan(EntryVersions other) {
+    // Invariant S3: no later report outranks a decision, such as a termination.
     int order = decided.compareTo(other.decided);
     return order == 0 ? written.compareTo(other.written) > 0 : order > 0;
   }

@@ -178,6 +178,7 @@ public final class Activation {
   Token nextToken() {
     Token own = grant.token(starts);
     Token min = record.moveHistory().minToken();
+    // Invariant S4: the token also exceeds those that the name had in another segment.
     return own.compareTo(min) > 0 ? own : min;
   }
 
@@ -515,6 +516,7 @@ public final class Activation {
 
   private boolean isFinal(ExitReason exit) {
     return switch (record.spec().restart()) {
+      // Invariant L1: a permanent child restarts, however it has ended.
       case PERMANENT -> false;
       case TRANSIENT -> exit == ExitReason.NORMAL;
       case TEMPORARY -> true;

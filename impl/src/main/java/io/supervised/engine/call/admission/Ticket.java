@@ -91,6 +91,7 @@ public final class Ticket {
   /** Decides whether the call may run, once it has the turn. */
   public Decision decideRun() {
     begunAt = node.now();
+    // Invariant S6: no call starts after its deadline.
     return begunAt - deadline >= 0 ? Decision.EXPIRED : decideStay(false, begunAt);
   }
 

@@ -321,6 +321,7 @@ final class ActivationEnd implements CommitContext.Ending {
   /** An exception that only passes through from another child must not take this one down. */
   @Override
   public boolean isCrash(Throwable thrown) {
+    // Invariant S7: the crash of a child does not spread to its callers.
     return child.bean().policy().isCrash(thrown) && !host.chains().isPropagating(thrown);
   }
 

@@ -279,6 +279,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
       // A unit must not wait with its locks, which the last messages of the child may need.
       call.refuse(call.joins() == null ? Refusal.NOT_HERE : Refusal.CONFLICT);
     } else if (!child.hasRunPermit()) {
+      // Invariant S2: another node may already run the child.
       call.refuse(Refusal.NO_LEASE);
     } else if (isLeftToEarlierRelease(call)) {
       // The next activation could not continue an attempt that has already locked this one.

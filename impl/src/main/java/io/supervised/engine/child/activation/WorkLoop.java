@@ -75,6 +75,7 @@ record WorkLoop(LiveChild child, ChildHost host, LogContext log, Instance instan
     try {
       instance.invoke(method, new Object[0]);
     } catch (InvocationTargetException failed) {
+      // Invariant S7: whatever the loop throws ends only this activation.
       thrown = failed.getTargetException();
     } catch (Throwable unusable) {
       thrown = unusable;

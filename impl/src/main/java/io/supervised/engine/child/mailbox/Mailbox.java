@@ -147,6 +147,7 @@ public final class Mailbox {
           && refusable
           && !delivery.settlesUnit()
           && (reservation == null || !reservation.admits(delivery))) {
+        // Invariant S8: the mailbox is bounded.
         return Refusal.OVERLOADED;
       }
       if (isHeld() && !delivery.endsCall()) {

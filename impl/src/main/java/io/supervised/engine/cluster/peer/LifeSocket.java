@@ -257,6 +257,7 @@ final class LifeSocket {
 
   private byte[] readFrame(DataInputStream in, Hello remote) throws IOException {
     int length = in.readInt();
+    // Invariant S8: a frame is bounded before its buffer is allocated.
     if (length < 0 || length > MAX_FRAME_BYTES) {
       throw logMalformed(
           remote,

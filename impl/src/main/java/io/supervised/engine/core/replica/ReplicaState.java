@@ -45,6 +45,7 @@ public record ReplicaState(
 
   /** Whether a read that ran entirely in this view is current, and a write that did has reached all in-sync replicas. */
   public boolean serves(int segment, GridView view, NodeId self) {
+    // Invariant S10: only the replicas of the active table serve a segment.
     return active.is(segment, Status.AVAILABLE) // against unavailable segments
         && isOnlyFor(view) // against tables of another view
         && incarnation.equals(self); // against tables from before an eviction
@@ -76,6 +77,7 @@ public record ReplicaState(
    */
   public boolean keepsOwners(int segment, GridView view, NodeId self, Set<UUID> owners) {
     long reached = owners.stream().filter(view.members()::contains).count();
+    // Invariant S10: a write must reach every listed replica.
     return hasCurrentCopy(segment, view, self)
         && reached == active.replicas(segment).size(); // against skipping a listed replica
   }

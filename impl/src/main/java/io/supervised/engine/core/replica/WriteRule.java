@@ -23,6 +23,7 @@ public final class WriteRule {
    * sync.
    */
   public static boolean mayWrite(State state, int segment) {
+    // Invariant S3: a holder with a stale copy would bring terminated children back.
     return state.heldSegments().segment(segment) != null
         && state.isLeasedFor(0) // against writes without a lease
         && state.isInSync();
@@ -33,6 +34,7 @@ public final class WriteRule {
    * dead, and this node may still write.
    */
   public static boolean mayAcknowledge(State state, int segment, GridView before, GridView after) {
+    // Invariant S1: every possible next holder has an acknowledged write.
     return mayWrite(state, segment)
         && hasReachedAll(state, before, after); // against writes that a member lacks
   }

@@ -183,6 +183,7 @@ final class Coordinator {
         : keeper.ledger().read(keeper.checkpoint()).units().hasDecided(scope.id())) {
       node.countCommit();
     } else if (!scope.isSealed() || !keeper.isFrozen()) {
+      // Invariant S11: participants abort only if no write can have the decision.
       tasks.restore();
       node.countAbort(failure);
       node.abort(scope.id(), participants);

@@ -93,6 +93,7 @@ final class Decisions {
     List<Decision> decisions = ledger.units().decisions();
     boolean locked = ledger.units().intent() != null;
     intentStored = locked || (intentStored && !outcome.isSafe());
+    // Invariant S11: participants commit only once the decision is replicated.
     if (!outcome.isSafe()) {
       stored |= !decisions.isEmpty() || (intentStored && !locked); // nobody repeats an abort
       return;

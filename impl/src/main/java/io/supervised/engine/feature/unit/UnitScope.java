@@ -619,6 +619,7 @@ public final class UnitScope {
     } catch (RuntimeException refused) {
       throw Objects.requireNonNullElse(conflictBehind(refused), refused);
     }
+    // Invariant S11: a unit whose lookups are outdated would not be serializable.
     try {
       reads.check(this);
     } catch (UnitConflictException outdated) {

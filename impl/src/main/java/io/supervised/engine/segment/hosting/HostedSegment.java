@@ -173,6 +173,7 @@ public final class HostedSegment implements SegmentChildren {
     if (closing.preReplication.isHurried() || !mayRunFor(IdleSegmentWaiter.POLL_MILLIS)) {
       supervisor.close();
     } else if (!calls.tryStop(running(), supervisor::close)) {
+      // Invariant S5: the running calls end before the children stop.
       threads.after(IdleSegmentWaiter.POLL_MILLIS, () -> stopAfter(calls));
     }
   }

@@ -91,6 +91,7 @@ final class SegmentClosing {
    * because this node knows its own writes in flight.
    */
   void releaseIfWritten() {
+    // Invariant S5: the last states are written before the segment moves.
     if (leaving && (staysHere.getAsBoolean() || (writes.isEmpty() && states.areDone()))) {
       release();
     }
