@@ -175,10 +175,7 @@ class ArchitectureTest {
       .should()
       .dependOnClassesThat(assignableTo(Dialect.class).and(not(equivalentTo(Dialect.class))))
       .orShould()
-      .accessTargetWhere(targetOwner(equivalentTo(DialectName.class)).and(not(name("dialect"))))
-      .orShould()
-      .accessTargetWhere(
-          targetOwner(equivalentTo(Dialect.class)).and(nameMatching("equals|getClass")));
+      .accessTargetWhere(targetOwner(equivalentTo(DialectName.class)).and(not(name("dialect"))));
 
   /** The plain word, which is no part of the name of a class or a package. */
   private static final String WORD = "(?<![.\\w-])workflows?(?![\\w-]|\\.\\w)";

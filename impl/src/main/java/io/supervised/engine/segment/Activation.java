@@ -334,8 +334,8 @@ public final class Activation {
   }
 
   /** The writes of the states of its instances. */
-  public StateWrites states() {
-    return new StateWrites(this, name, grant, context, decision, record);
+  public ActivationWrites states() {
+    return new ActivationWrites(this, name, grant, context, decision, record);
   }
 
   UUID startId() {

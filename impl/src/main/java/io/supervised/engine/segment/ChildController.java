@@ -15,6 +15,7 @@ import io.supervised.engine.registry.history.KnownMembers;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.group.GroupMembership;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -14,6 +14,7 @@ import io.supervised.engine.registry.history.KnownMembers;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.RecentTerminations;
 import io.supervised.engine.registry.history.SupervisionHistory;
+import io.supervised.engine.segment.group.GroupMembership;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a state of an {@link Activation} may be written, assigns its version, and orders its write with those of the child's entry. It has no
  * state of its own, so that a child keeps no instance of it in the heap. Not thread-safe.
  */
-public final class StateWrites {
+public final class ActivationWrites {
 
   private final Activation activation;
   private final String name;
@@ -26,7 +26,7 @@ public final class StateWrites {
   private final ReplicatedDecision decision;
   private final ChildRecord record;
 
-  StateWrites(
+  ActivationWrites(
       Activation activation,
       String name,
       Grant grant,
