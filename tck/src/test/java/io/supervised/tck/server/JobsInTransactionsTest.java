@@ -202,7 +202,7 @@ class JobsInTransactionsTest {
     }
   }
 
-  /** The figures of docs/reference/performance.md, which need an idle machine. */
+  /** These times are only meaningful on an idle machine. */
   private void printTimesToStart() {
     Map<String, List<Long>> times =
         Map.of("submit", new ArrayList<>(), "commit", new ArrayList<>());
