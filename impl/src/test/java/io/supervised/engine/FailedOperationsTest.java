@@ -33,6 +33,7 @@ import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.engine.testing.Desk;
 import io.supervised.engine.testing.TestNodes;
+import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +54,8 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 class FailedOperationsTest {
 
-  private static final Duration LEASE = Duration.ofSeconds(3);
-  private static final Duration DEADLINE = Duration.ofMillis(700);
+  private static final Duration LEASE = TimeFactor.seconds(4);
+  private static final Duration DEADLINE = LEASE.dividedBy(4);
 
   /** Options of a node that executes no operation. */
   private static final PlacementOptions NOT_ELIGIBLE =
@@ -136,13 +137,13 @@ class FailedOperationsTest {
     // A name that is not the first node's yet may belong to a segment that it is still opening.
     Supervisor b =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot(1), Optional.empty());
-    await().atMost(SOON).until(() -> names(b::isMine).size() > 1);
-    List<String> theirs = names(b::isMine);
-    String there = theirs.get(1);
+    await().atMost(SOON).until(() -> !names(b::isMine).isEmpty());
+    String there = names(b::isMine).get(0);
     String here = names(a::isMine).get(0);
     await().atMost(SOON).ignoreExceptionsMatching(FailedOperationsTest::isLate).until(() -> {
       a.startChild(desk(here));
-      a.startChild(desk(theirs.get(0))); // a request is sent only to a node whose clock is known
+      a.terminateChild(
+          there); // a request is sent only once its route and the clock of its node are known
       return true;
     });
     assertThat(a.responsibleFor(here)).map(Responsibility::authoritative).contains(true);

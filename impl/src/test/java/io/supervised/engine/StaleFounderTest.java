@@ -161,6 +161,8 @@ class StaleFounderTest {
       options =
           options.with(Store.in(directory, options.name(), SEGMENTS, false, Clock.systemUTC()));
     }
+    // Without a store, all hosts run, and the new nodes must not start without the evicted one.
+    Duration waitForSilent = stored ? LEASE : SOON;
     return nodes.start(
         TestNodes.configuration(options)
             .with(new OwnershipOptions(
@@ -169,7 +171,7 @@ class StaleFounderTest {
                 true,
                 false,
                 Optional.empty(),
-                LEASE,
+                waitForSilent,
                 FormatGate.CURRENT))
             .named("node-" + number),
         StoredCounter.bean(Durability.EACH_CALL));
