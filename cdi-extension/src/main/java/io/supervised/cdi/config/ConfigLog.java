@@ -24,9 +24,11 @@ interface ConfigLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 301,
-      value =
-          "The key '%s' is unknown and has no effect. Remove it, or correct it; the most similar key is '%s'")
-  void unknown(String key, String nearest);
+      value = "The key '%s' is unknown and has no effect. Remove it, or correct it%s")
+  void unknown(String key, String suggestion);
+
+  @Message(id = Message.NONE, value = "; the most similar key is '%s'")
+  String similar(String key);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(

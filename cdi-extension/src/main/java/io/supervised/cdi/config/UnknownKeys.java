@@ -69,18 +69,21 @@ final class UnknownKeys {
   private void warnOf(String key, boolean variable) {
     String low = key.toLowerCase(Locale.ROOT);
     if (key.startsWith(Variables.PREFIX) && variable) {
-      ConfigLog.LOG.unknown(key, nearest(key, variables));
+      ConfigLog.LOG.unknown(key, suggestion(key, variables));
     } else if (low.startsWith(Keys.PREFIX)) {
-      ConfigLog.LOG.unknown(key, nearest(low, known));
+      ConfigLog.LOG.unknown(key, suggestion(low, known));
     }
   }
 
-  /** Prefers a key with the same last word, because a word in the middle is easily omitted. */
-  private static String nearest(String key, Set<String> candidates) {
+  /**
+   * Names a key with the same last word, because a word in the middle is easily omitted. Any other key would be a guess, since a misspelled one
+   * is refused.
+   */
+  private static String suggestion(String key, Set<String> candidates) {
     String last = key.substring(Math.max(key.lastIndexOf('.'), key.lastIndexOf('_')));
     Set<String> alike =
         candidates.stream().filter(each -> each.endsWith(last)).collect(Collectors.toSet());
-    return Spelling.nearest(key, alike.isEmpty() ? candidates : alike);
+    return alike.isEmpty() ? "" : ConfigLog.LOG.similar(Spelling.nearest(key, alike));
   }
 
   /** The known key that differs only by case, separators or a slip. A key of an inactive profile has none. */

@@ -72,6 +72,13 @@ class UnknownKeysTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"supervised.strict", "supervised.context.principal"})
+  void the_warning_of_a_key_that_resembles_no_other_suggests_none(String key) throws IOException {
+    assertThat(problems(key + "=true")).isEmpty();
+    assertThat(warnings).singleElement().asString().contains(key).endsWith("or correct it");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "supervised.hosts=a, supervised.transport.hosts",
     "supervised.dns=shop, supervised.transport.dns",
