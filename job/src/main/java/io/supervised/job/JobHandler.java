@@ -17,8 +17,8 @@ public interface JobHandler<I extends @Nullable Object, R extends @Nullable Obje
    * one attempt at a time if this method ends when it is interrupted. The interceptors of the bean apply.
    *
    * <p>A failed attempt is repeated on another node if one has room. An attempt also fails if this method returns with an
-   * open transaction, which is rolled back. If the result cannot be stored, the job fails without a further attempt, and
-   * what the handler has committed remains.
+   * open transaction, which is rolled back, or if its own transaction is marked for rollback. If the result cannot be
+   * stored, the job fails without a further attempt, and what the handler has committed remains.
    *
    * <p>The children that this method calls run on their own threads, also on this node, and share neither its request nor
    * its transaction. An interrupt therefore ends only the wait for such a call. The MDC entries of this method end with the

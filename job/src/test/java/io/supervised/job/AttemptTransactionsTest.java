@@ -414,6 +414,49 @@ class AttemptTransactionsTest {
     assertThat(rows.committed()).containsExactlyInAnyOrder("declined", "noted");
   }
 
+  private void insertAndHandleFailureOf(Form form) throws Exception {
+    rows.insert("own");
+    try {
+      form.run(() -> {
+        rows.insert("refused");
+        throw new IllegalArgumentException();
+      });
+    } catch (IllegalArgumentException handled) {
+      // JTA has marked the transaction of the service for rollback.
+    }
+  }
+
+  @Test
+  void a_handler_that_returns_although_its_transaction_cannot_commit_fails_the_attempt() {
+    Job<Void> job = submit(OwnTransaction.class, attempt -> insertAndHandleFailureOf(Form.SERVICE));
+
+    assertThat(outcomeOf(job)).isEqualTo(JobStatus.FAILED);
+    assertThat(job.info().orElseThrow().failure().orElseThrow()).contains("SUPV07045");
+    assertThat(rows.committed()).isEmpty();
+  }
+
+  @Test
+  void a_handler_can_continue_after_the_rollback_of_another_transaction() {
+    Job<Void> job =
+        submit(OwnTransaction.class, attempt -> insertAndHandleFailureOf(Form.REQUIRES_NEW));
+
+    assertThat(outcomeOf(job)).isEqualTo(JobStatus.SUCCEEDED);
+    assertThat(rows.committed()).containsExactly("own");
+  }
+
+  @Test
+  void a_service_can_roll_its_own_transaction_back_and_return() {
+    Job<Void> dryRun = submit(
+        Plain.class,
+        attempt -> service().required(() -> {
+          rows.insert("trial");
+          application.get(TransactionManager.class).setRollbackOnly();
+        }));
+
+    assertThat(outcomeOf(dryRun)).isEqualTo(JobStatus.SUCCEEDED);
+    assertThat(rows.committed()).isEmpty();
+  }
+
   @Test
   void a_transaction_that_is_left_open_fails_the_attempt() {
     Job<Void> job = submit(Plain.class, attempt -> {

@@ -102,7 +102,8 @@ public final class DurableEvents {
             .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
             .map(observer -> new DurableObservers.Observer(
                 ApplicationEvents.tagsOf(observer).orElseThrow(),
-                (event, delivery) -> notify(delivery, () -> isolated.notify(observer, event))))
+                (event, delivery) ->
+                    notify(delivery, () -> isolated.notifyDurably(observer, event))))
             .toList(),
         Set.copyOf(types),
         event -> tags.ofEvent(event, event.getClass(), Set.of()),

@@ -9,6 +9,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.Method;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,13 @@ public final class CommitGuard {
    * The code that runs.
    *
    * @param strict false for a call, which commits if its method completes despite the interrupt
-   * @param handler null unless the code invokes the handler of a library
+   * @param entry null unless the code invokes a method that the node repeats after a failure
    */
   private record Guarded(
       TransactionRegistry registry,
       InterruptibleWork work,
       boolean strict,
-      @Nullable Class<?> handler) {}
+      @Nullable EntryMethod entry) {}
 
   public CommitGuard(BeanManager container) {
     this.registry = new TransactionRegistry(container);
@@ -57,14 +58,23 @@ public final class CommitGuard {
       throws Exception {
     InterruptibleWork work = requireNonNull(InterruptibleWork.current());
     return CURRENT.<V, Exception, Exception>with(
-        new Guarded(registry, work, true, bean), code::call);
+        new Guarded(registry, work, true, new EntryMethod.OfHandler(bean)), code::call);
   }
 
   /** Notifies observers on a thread of the node. */
   public void aroundObserver(Runnable notification) {
+    aroundObserver(null, notification);
+  }
+
+  /** As {@link #aroundObserver(Runnable)}, for an event that is repeated unless the transaction of this bean's observer commits. */
+  public void aroundDurableObserver(Class<?> bean, Runnable notification) {
+    aroundObserver(new EntryMethod.OfObserver(bean), notification);
+  }
+
+  private void aroundObserver(@Nullable EntryMethod entry, Runnable notification) {
     InterruptibleWork work = requireNonNull(InterruptibleWork.current());
     CURRENT.<Runnable, RuntimeException, RuntimeException>with(
-        new Guarded(registry, work, true, null), () -> {
+        new Guarded(registry, work, true, entry), () -> {
           notification.run();
           return notification;
         });
@@ -78,6 +88,15 @@ public final class CommitGuard {
     }
     BooleanSupplier interrupted = code.work().watch();
     return () -> refuseIf(interrupted);
+  }
+
+  /**
+   * The failure of a method that has returned to the node with a marked transaction. The container would roll that back and return
+   * normally, so that the work counts as done.
+   */
+  static IllegalStateException markedForRollback(Method method) {
+    return TransactionLog.LOG.markedForRollback(
+        method.getDeclaringClass().getName(), method.getName());
   }
 
   private static void refuseIf(BooleanSupplier interrupted) {
@@ -152,17 +171,19 @@ public final class CommitGuard {
      */
     @Nullable
     Object around(InvocationContext invocation) throws Exception {
+      EntryMethod entry = code.entry();
       inMethod = true;
       try {
         Object result = invocation.proceed();
         if (code.strict()) {
           refuseIf(interrupted);
         }
+        if (entry != null && code.registry().isDoomed() && entry.isInvokedBy(invocation)) {
+          throw markedForRollback(invocation.getMethod());
+        }
         return result;
       } catch (Exception | Error thrown) {
-        Class<?> handler = code.handler();
-        if (interrupted.getAsBoolean()
-            || (handler != null && TransactionGuards.rollsBack(handler, invocation, thrown))) {
+        if (interrupted.getAsBoolean() || (entry != null && entry.rollsBack(invocation, thrown))) {
           code.registry().setRollbackOnly();
         }
         throw thrown;

@@ -1,6 +1,5 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.base.stub.Declarations;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
@@ -15,13 +14,10 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.TransactionScoped;
-import jakarta.transaction.Transactional;
 import java.io.Serializable;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,29 +123,5 @@ public final class TransactionGuards {
       TransactionLog.LOG.tracef(optionalLibrary, "the methods of %s cannot be read", bean);
       return Set.of();
     }
-  }
-
-  /** Whether an exception leaves the method by which a library invokes this handler, and is not meant to commit. */
-  static boolean rollsBack(Class<?> handler, InvocationContext invocation, Throwable thrown) {
-    Object target = invocation.getTarget();
-    Method method = invocation.getMethod();
-    if (!handler.isInstance(target) || !isOfLibrary(target.getClass(), method)) {
-      return false;
-    }
-    return Stream.<AnnotatedElement>concat(
-            Stream.of(method),
-            Stream.<Class<?>>iterate(target.getClass(), Objects::nonNull, Class::getSuperclass))
-        .flatMap(place ->
-            TransactionalBeans.transactionalAmong(List.of(place.getAnnotations())).stream())
-        .limit(1)
-        .map(Transactional::dontRollbackOn)
-        .flatMap(Stream::<Class<?>>of)
-        .noneMatch(kept -> kept.isInstance(thrown));
-  }
-
-  private static boolean isOfLibrary(Class<?> bean, Method method) {
-    return Declarations.handlerMethodsOf(bean)
-        .anyMatch(declared -> declared.getName().equals(method.getName())
-            && declared.getParameterCount() == method.getParameterCount());
   }
 }

@@ -35,6 +35,9 @@ public class TransactionInterceptor {
     Object result;
     try {
       result = QueuedStages.excludedFrom(invocation::proceed);
+      if (call.isDeliveredTo(invocation.getMethod()) && registry.isDoomed()) {
+        throw CommitGuard.markedForRollback(invocation.getMethod());
+      }
     } catch (Exception | Error thrown) {
       if (call.isAtomic()) {
         registry.setRollbackOnly();

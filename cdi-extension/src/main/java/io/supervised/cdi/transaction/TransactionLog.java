@@ -57,6 +57,14 @@ interface TransactionLog extends BasicLogger {
   CancellationException commitRefused();
 
   @Message(
+      id = 7045,
+      value =
+          "%s.%s() has returned, but its transaction is marked for rollback, so the attempt fails. Look for a caught exception of JPA or of a"
+              + " @Transactional bean, a call of setRollbackOnly(), or a timeout of the transaction. Let such an exception pass, or give the"
+              + " bean that may fail TxType.REQUIRES_NEW")
+  IllegalStateException markedForRollback(String bean, String method);
+
+  @Message(
       id = 7049,
       value =
           "%s has seen this idempotency key with another method or other arguments; %s() did not run. Use a new key for each request")

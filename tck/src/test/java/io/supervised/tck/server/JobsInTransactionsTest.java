@@ -104,6 +104,8 @@ class JobsInTransactionsTest {
     assertThat(ask(node, "run", "tea")).isEqualTo("tea at Oslo");
     assertThat(ask(node, "job", "undone")).contains("NoSuchChildException");
     assertThat(ask(node, "run", "undone")).contains("NoSuchChildException");
+    assertThat(ask(node, "clear", "rum")).contains("JobFailure", "SUPV07045");
+    assertThat(ask(node, "clear-in-session-bean", "gin")).contains("JobFailure", "SUPV07045");
     Eventually.holds(() -> assertThat(select("COUNT(*) FROM supervised_outbox")).isZero());
   }
 

@@ -456,6 +456,10 @@ public final class CallCommit {
     }
   }
 
+  boolean isDeliveredTo(Method method) {
+    return receipt != null && receipt.isDelivery() && receipt.isOf(method);
+  }
+
   void beginTransaction(boolean midCall) {
     for (CommitParticipant each : participants) {
       each.beginTransaction(midCall);

@@ -77,6 +77,11 @@ public final class CallTransactions {
     }
   }
 
+  /** Whether the call delivers a reminder or a reliable message to this method. */
+  public boolean isDeliveredTo(Method method) {
+    return call.isDeliveredTo(method);
+  }
+
   /** Whether any exception of the method must roll its transaction back. */
   public boolean isAtomic() {
     return atomic;

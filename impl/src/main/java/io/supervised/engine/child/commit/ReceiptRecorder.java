@@ -21,8 +21,12 @@ public final class ReceiptRecorder {
   }
 
   /** Some containers also intercept the calls that a bean makes to itself. */
+  boolean isOf(Method intercepted) {
+    return MethodTable.key(intercepted) == MethodTable.key(method);
+  }
+
   void methodEnded(Method ended, @Nullable Object result, @Nullable Throwable thrown) {
-    if (MethodTable.key(ended) == MethodTable.key(method) && !(result instanceof CompletionStage)) {
+    if (isOf(ended) && !(result instanceof CompletionStage)) {
       beforeTransaction = () -> receipt.record(result, thrown);
     }
   }

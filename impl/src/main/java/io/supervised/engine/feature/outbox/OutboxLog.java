@@ -19,7 +19,7 @@ interface OutboxLog extends BasicLogger {
   @Message(
       id = 8300,
       value =
-          "The request for '%s' cannot commit with the JTA transaction of this thread, because the store is not in a database. Name the JTA data source of your rows, such as java:comp/DefaultDataSource, in supervised.store.data-source or supervised.data-source. To make the request at once, whatever becomes of the transaction, call outsideTransaction() on the queue or the run")
+          "The request for '%s' cannot commit with the JTA transaction of this thread, because the store is not in a database. Name the JTA data source of your rows, as your persistence unit does, in supervised.store.data-source or supervised.data-source. To make the request at once, whatever becomes of the transaction, call outsideTransaction() on the queue or the run")
   IllegalStateException noDatabase(String subject);
 
   @Message(
