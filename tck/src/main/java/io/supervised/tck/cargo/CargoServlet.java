@@ -53,9 +53,9 @@ public class CargoServlet extends HttpServlet {
       }
       case "/job" -> outcome(jobs.of(Inspection.class).job(id).result(PATIENCE));
       case "/receipt" -> outcome(jobs.of(Shipper.Receipt.class).job(id).result(PATIENCE));
-      case "/clear" -> outcome(jobs.of(Clearance.ByBean.class).submit(id, id).result(PATIENCE));
+      case "/clear" -> outcome(jobs.of(Clearance.class).submit(id, id).result(PATIENCE));
       case "/clear-in-session-bean" ->
-        outcome(jobs.of(Clearance.BySessionBean.class).submit(id, id).result(PATIENCE));
+        outcome(jobs.of(StatelessClearance.class).submit(id, id).result(PATIENCE));
       case "/run" -> outcome(workflows.of(Voyage.class, id).result(PATIENCE));
       default -> throw new IllegalArgumentException("no such command: " + command);
     };
