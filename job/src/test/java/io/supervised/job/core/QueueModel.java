@@ -85,8 +85,12 @@ final class QueueModel {
     return jobs.values().stream().map(job -> job.status).filter(status).count();
   }
 
-  /** The queue has taken back the permits that the worker has not received. */
-  void committed(Exchange exchange, Reply reply, long now) {
+  /**
+   * The queue has taken back the permits that the worker has not received.
+   *
+   * @param expiries reports the jobs that have expired in this turn, whose successors it may have granted
+   */
+  void committed(Exchange exchange, Reply reply, long now, Runnable expiries) {
     Reply.Work work = reply.work();
     if (work != null) {
       requireNonNull(exchange.report())
@@ -97,6 +101,7 @@ final class QueueModel {
     for (int at = 0; at < reply.answers().size(); at++) {
       answered(exchange.requests().get(at), reply.answers().get(at), now);
     }
+    expiries.run();
     if (work != null) {
       work.grants().forEach(grant -> granted(grant, now));
     }

@@ -105,6 +105,7 @@ class QueueSimulationTest {
       if (alarm <= queue.now) {
         queue.machine.tick(queue);
         queue.commit();
+        reportExpiries();
         afterTurn();
       }
     }
@@ -201,11 +202,11 @@ class QueueSimulationTest {
     }
 
     void committed(Exchange exchange, Reply reply) {
-      model.committed(exchange, reply, queue.now);
+      model.committed(exchange, reply, queue.now, this::reportExpiries);
       afterTurn();
     }
 
-    void afterTurn() {
+    void reportExpiries() {
       model.jobs.forEach((subject, job) -> {
         if (job.terms.lifetime() > 0 && !job.status.isFinal()) {
           long number = Keys.decode(requireNonNull(queue.rows.get(Keys.ofId(subject, 0))));
@@ -215,6 +216,9 @@ class QueueSimulationTest {
           }
         }
       });
+    }
+
+    void afterTurn() {
       Set<String> woken = queue.machine.nodesToWake(Set.of());
       nodes.forEach(node -> node.due |= woken.contains(node.id));
       alarm = queue.machine.nextTick();
