@@ -122,6 +122,8 @@ final class PayaraMicro implements ApplicationServer {
   private Launch launch(NodePlan plan, Path war, List<String> options) throws IOException {
     List<String> command = new ArrayList<>(List.of(plan.javaCommand(), "-Xmx640m"));
     command.addAll(plan.options());
+    // The threads that start the server's own services can deadlock in its service locator.
+    command.add("-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS");
     // in a folder that stays it would deploy the application of its last run, and then the one it
     // is given
     command.add("-Djava.io.tmpdir=" + Files.createDirectories(plan.folder().resolve("tmp")));
