@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.arjuna.ats.arjuna.AtomicAction;
+import com.arjuna.ats.arjuna.coordinator.BasicAction;
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The JTA transactions and units of work of an attempt that fails, or that the node ends. */
@@ -87,6 +90,21 @@ class AttemptTransactionsTest {
   @JobQueue(maxAttempts = 1)
   @Transactional
   static class Parallel extends Scripted {}
+
+  /** Runs the script when it learns of the failure. */
+  @JobQueue(maxAttempts = 1, backoff = "10ms")
+  @Transactional
+  static class Failing extends Scripted {
+    @Override
+    public Void run(String script, JobContext job) {
+      throw new IllegalStateException();
+    }
+
+    @Override
+    public void onFailure(String script, String failure, JobContext job) throws Exception {
+      SCRIPTS.get(script).run(job);
+    }
+  }
 
   @SupervisedEntity
   static class Account {
@@ -180,6 +198,7 @@ class AttemptTransactionsTest {
         OwnTransaction.class,
         Limited.class,
         Parallel.class,
+        Failing.class,
         Account.class,
         Service.class);
   }
@@ -442,6 +461,36 @@ class AttemptTransactionsTest {
 
     assertThat(outcomeOf(job)).isEqualTo(JobStatus.SUCCEEDED);
     assertThat(rows.committed()).containsExactly("own");
+  }
+
+  @Test
+  void a_handler_whose_transaction_has_timed_out_fails_the_attempt() {
+    Job<Void> job = submit(OwnTransaction.class, attempt -> {
+      rows.insert("slow");
+      // The transaction manager ends an overdue transaction in this way, on a thread of its own.
+      AtomicAction own = (AtomicAction) BasicAction.Current();
+      Thread.ofVirtual().start(own::cancel).join();
+    });
+
+    assertThat(outcomeOf(job)).isEqualTo(JobStatus.FAILED);
+    assertThat(job.info().orElseThrow().failure().orElseThrow()).contains("RollbackException");
+    assertThat(rows.committed()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SERVICE, again", "REQUIRES_NEW, own"})
+  void on_failure_is_called_again_only_if_its_own_transaction_cannot_commit(
+      Form form, String committed) {
+    Job<Void> job = submit(Failing.class, call -> {
+      if (call.attempt() == 1) {
+        insertAndHandleFailureOf(form);
+      } else {
+        rows.insert("again");
+      }
+    });
+
+    assertThat(outcomeOf(job)).isEqualTo(JobStatus.FAILED);
+    assertThat(rows.committed()).containsExactly(committed);
   }
 
   @Test

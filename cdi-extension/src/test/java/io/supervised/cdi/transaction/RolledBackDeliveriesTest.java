@@ -11,6 +11,7 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import io.supervised.Undeliverable;
 import io.supervised.cdi.Application;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.Durable;
@@ -49,13 +50,16 @@ class RolledBackDeliveriesTest {
   enum Delivery {
     REMINDER,
     MESSAGE,
+    UNDELIVERABLE,
     EVENT
   }
 
   record Booking() {}
 
+  record Overbooking() {}
+
   @SupervisedEntity
-  @DeliveryPolicy(backoff = "10ms")
+  @DeliveryPolicy(backoff = "10ms", maxAttempts = 2)
   static class Booker {
     @Inject
     ChildContext self;
@@ -73,6 +77,7 @@ class RolledBackDeliveriesTest {
         case MESSAGE ->
           self.sendReliably(
               application.supervisor().entities(Booker.class).child(self.id()), new Booking());
+        case UNDELIVERABLE -> self.remind("due", Duration.ZERO, new Overbooking());
         case EVENT -> events.fire(new Booking());
       }
     }
@@ -80,6 +85,18 @@ class RolledBackDeliveriesTest {
     @Receive
     @Transactional
     void receive(Booking booking) throws Exception {
+      received++;
+      work.run();
+    }
+
+    @Receive
+    void refuse(Overbooking booking) {
+      throw new IllegalStateException();
+    }
+
+    @Undeliverable
+    @Transactional
+    void apologize(Overbooking booking, Throwable cause) throws Exception {
       received++;
       work.run();
     }
