@@ -95,9 +95,11 @@ final class OpenLiberty implements ApplicationServer {
     Path applications = Files.createDirectories(server.resolve("dropins"));
     Files.copy(production.war(), applications.resolve(production.war().getFileName()));
     Files.copy(production.driver(), server.resolve("postgresql.jar"));
+    // The tests read the console, which by default omits the messages of level INFO.
     Files.writeString(
         server.resolve("server.xml"),
-        "<server>%s%s</server>".formatted(production.recipe(), endpoint(plan)));
+        "<server>%s%s<logging consoleLogLevel=\"INFO\"/></server>"
+            .formatted(production.recipe(), endpoint(plan)));
     return launch(plan, applications);
   }
 
