@@ -8,9 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** The process of a node: a script, and the JVM that it started. */
 final class ServerProcess {
@@ -73,18 +70,16 @@ final class ServerProcess {
     return process.info().command().filter(command -> command.endsWith("java")).isPresent();
   }
 
-  /** kill -9 of the JVM; its script ends by itself. */
+  /** kill -9 of the JVM, and waits for its end. */
   void kill() {
-    ProcessHandle jvm = jvm();
-    jvm.destroyForcibly();
-    await(jvm);
+    jvm().destroyForcibly();
+    awaitEnd();
   }
 
   /** SIGTERM to the JVM, and waits for its end. */
   void terminate() {
-    ProcessHandle jvm = jvm();
-    jvm.destroy();
-    await(jvm);
+    jvm().destroy();
+    awaitEnd();
   }
 
   /** Leaves nothing behind. */
@@ -92,15 +87,10 @@ final class ServerProcess {
     script.killWithDescendants();
   }
 
-  private static void await(ProcessHandle process) {
-    try {
-      process.onExit().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException alive) {
-      throw new IllegalStateException("process " + process.pid() + " does not end within " + LIMIT);
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException impossible) {
-      throw new IllegalStateException(impossible);
+  /** The script ends by itself after its JVM, and {@link #isAlive} holds until then. */
+  private void awaitEnd() {
+    if (!script.awaitExit(LIMIT)) {
+      throw new IllegalStateException("process " + pid() + " does not end within " + LIMIT);
     }
   }
 }
