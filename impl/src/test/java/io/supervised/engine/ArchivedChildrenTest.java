@@ -61,12 +61,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a strict database store, passivated children live in the database alone. */
@@ -174,6 +176,43 @@ class ArchivedChildrenTest {
   private long lookupsOfState(String child) {
     String id = Digests.hex(storeless().name() + '\0' + RegistryKey.stateOf(child), 32);
     return lookups.stream().filter(bound -> bound.contains(id)).count();
+  }
+
+  /** Only a store that refuses during an outage records in the entry that a child has a state. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("gate")
+  void a_child_that_two_callers_look_up_in_one_query_starts_with_its_state(boolean recorded) {
+    ClusterSupervisor first = start("a", recorded);
+    countTo(1, first);
+    awaitPassivation(NAMES, first);
+    first.close();
+    ClusterSupervisor a = start("a", true);
+    archive(NAMES, a);
+
+    lookUpTwice(a);
+
+    countTo(2, a);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, SUPV07103", "2, SUPV07100"})
+  void a_deleted_row_is_noticed_when_two_callers_look_it_up_in_one_query(int status, String cause)
+      throws SQLException {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    database.execute("DELETE FROM supervised_entry WHERE status = " + status);
+
+    lookUpTwice(a);
+
+    assertUnavailable(a, NAMES, cause);
+  }
+
+  private static void lookUpTwice(ClusterSupervisor node) {
+    List<String> twice = Stream.concat(NAMES.stream(), NAMES.stream()).toList();
+    assertThat(RegistryInspector.lookUpTogether(node.slot.current().orElseThrow(), twice))
+        .succeedsWithin(SOON);
   }
 
   @Test

@@ -50,6 +50,7 @@ public final class HolderReader {
   /**
    * Reads the current entries of children that may be about to start. May wait for the data grid, but not for the archive.
    *
+   * @param keys may repeat a key for which several callers wait
    * @param stateRows receives, by the key of the child, the state rows that the same query has read from the archive
    */
   public CompletionStage<Map<String, ChildEntry>> lookUp(
@@ -86,8 +87,9 @@ public final class HolderReader {
       TombstoneHorizon horizon,
       BiConsumer<String, Optional<byte[]>> stateRows) {
     Map<String, byte[]> rows = new HashMap<>(found);
+    rows.keySet().retainAll(Set.copyOf(keys));
     for (String key : keys) {
-      byte[] state = rows.remove(RegistryKey.stateOf(key));
+      byte[] state = found.get(RegistryKey.stateOf(key));
       boolean hasEntry = entries.containsKey(key) || rows.containsKey(key);
       checkForOrphan(key, hasEntry || state == null || isRestoring() ? null : state, horizon);
       stateRows.accept(key, Optional.ofNullable(state));

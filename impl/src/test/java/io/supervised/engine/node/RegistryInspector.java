@@ -4,10 +4,13 @@ import io.supervised.engine.node.application.ReleaseHistory;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 /** Inspects a node's copy of the registry. */
 public final class RegistryInspector {
@@ -41,6 +44,21 @@ public final class RegistryInspector {
 
   public static void evictFromGrid(Node node) {
     node.parts.hosting.segments.maintenance().evictFromGrid(Duration.ZERO);
+  }
+
+  /** Asks for all names in one task of the node's segments, so that all but the first of each segment share a query. */
+  public static CompletableFuture<?> lookUpTogether(Node node, List<String> children) {
+    SegmentHost segments = node.parts.hosting.segments;
+    return segments.change(
+        "another-name",
+        _ -> CompletableFuture.allOf(children.stream()
+                .map(child -> segments
+                    .openFor(child)
+                    .orElseThrow()
+                    .resolving(child, false, () -> CompletableFuture.completedStage(true))
+                    .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new))
+            .thenApply(_ -> Reply.UNSETTLED));
   }
 
   /** Whether the node holds the segment of a name, and would have to look the name up. */
