@@ -21,12 +21,18 @@ class DueRunsTest {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration PAST_THE_SHIPMENT = Duration.ofDays(4);
 
+  /** The defaults, unless the time factor of a slow machine extends them. */
+  private static final Map<String, String> TIME_LIMITS = Map.of(
+      "supervised.lease.duration", TimeFactor.seconds(3).toString(),
+      "supervised.store.timeout", TimeFactor.seconds(2).toString(),
+      "supervised.call.deadline", TimeFactor.seconds(5).toString());
+
   private long refunds;
 
   @Test
   void all_runs_end_while_other_entities_answer() throws Exception {
     try (Shop shop = new Shop("due-runs")) {
-      shop.start(Map.of());
+      shop.start(TIME_LIMITS);
       shop.watch("first calls", INTERVAL, () -> shop.askOne("stock").equals("0"));
       shop.askAll("start-probe");
       for (int node = 0; node < Shop.NODES; node++) {
