@@ -125,11 +125,11 @@ public class QueueInbox {
   @Receive
   void committed(Due reminder) {
     for (int page = 0; page < pages; page++) {
-      byte[] stored = storage().read(pageName(page));
-      if (stored != null) {
-        ((List<?>) gateways.postings().decode(stored)).forEach(mail -> deliver((Mail) mail));
-        storage().delete(pageName(page));
-      }
+      storage()
+          .readAfterUnit(pageName(page))
+          .map(stored -> (List<?>) gateways.postings().decode(stored))
+          .ifPresent(mails -> mails.forEach(mail -> deliver((Mail) mail)));
+      storage().delete(pageName(page));
     }
     held.forEach(this::deliver);
     supervisor.terminateChild(self.name());

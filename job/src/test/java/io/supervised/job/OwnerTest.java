@@ -147,6 +147,22 @@ class OwnerTest {
     assertThatThrownBy(node.get(Office.class)::pause).hasMessageStartingWith("SUPV08927");
   }
 
+  /** The inbox of a unit can learn of the commit before the pages do that have its earlier jobs. */
+  @Test
+  @Tag("gate")
+  void units_that_fill_several_pages_lose_no_job_and_leave_no_page() {
+    cluster.start();
+    sync.pause();
+    Task task = scripts.returning("");
+    for (int unit = 0; unit < 20; unit++) {
+      node.get(Office.class).export(numbers(150 * unit, 150 * (unit + 1)), task);
+    }
+    cluster.awaitDeliveries();
+
+    assertThat(sync.count(JobStatus.WAITING)).isEqualTo(3_000);
+    assertThat(pages()).noneMatch(page -> page.matches("sync/.{20,}/[0-9]+"));
+  }
+
   @Test
   void the_callback_of_an_entity_waits_for_its_job_without_holding_up_other_requests() {
     Customer customer = node.supervisor().entities(Customer.class).get("1");

@@ -39,6 +39,14 @@ public final class EntityPages implements PageStore {
         .orElse(null);
   }
 
+  /**
+   * Reads a page that a unit of work has written. {@link #read} takes no lock, and so can miss a page that has yet to learn of the
+   * commit. A missing page is created without content, so the caller must delete it in any case.
+   */
+  public Optional<byte[]> readAfterUnit(String name) {
+    return Optional.of(pages.get(prefix + name).content()).filter(content -> content.length > 0);
+  }
+
   @Override
   public boolean write(String name, Version version, byte[] content) {
     if (name.startsWith(SLOT)) {
