@@ -108,8 +108,8 @@ class OwnerTest {
     }
 
     @UnitOfWork
-    public void pause() {
-      jobs.of(Sync.class).pause();
+    public void inUnit(Runnable work) {
+      work.run();
     }
   }
 
@@ -144,7 +144,8 @@ class OwnerTest {
     resultOf(sync.forKey("key").submit("200", task));
 
     assertThat(scripts.started()).isEqualTo(numbers(0, 201));
-    assertThatThrownBy(node.get(Office.class)::pause).hasMessageStartingWith("SUPV08927");
+    assertThatThrownBy(() -> node.get(Office.class).inUnit(sync::pause))
+        .hasMessageStartingWith("SUPV08927");
   }
 
   /** The inbox of a unit can learn of the commit before the pages do that have its earlier jobs. */
@@ -161,6 +162,25 @@ class OwnerTest {
 
     assertThat(sync.count(JobStatus.WAITING)).isEqualTo(3_000);
     assertThat(pages()).noneMatch(page -> page.matches("sync/.{20,}/[0-9]+"));
+  }
+
+  @Test
+  void the_jobs_of_a_unit_arrive_although_its_pages_fail_over_before_the_commit() {
+    List<TestNode> others = List.of(cluster.start(), cluster.start());
+    Customer coordinator = node.supervisor().entities(Customer.class).get("1");
+    assertThat(coordinator.ended()).isZero();
+    TestNode victim = others.get(others.getFirst() == cluster.nodeOf("customer/1") ? 1 : 0);
+    Task task = scripts.returning("");
+    sync.pause();
+
+    node.get(Office.class).inUnit(() -> {
+      assertThat(coordinator.ended()).isZero();
+      numbers(0, 400).forEach(id -> sync.submit(id, task));
+      victim.kill();
+    });
+    cluster.awaitDeliveries();
+
+    assertThat(sync.count(JobStatus.WAITING)).isEqualTo(400);
   }
 
   @Test
