@@ -50,6 +50,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -210,7 +210,8 @@ class ArchivedChildrenTest {
   }
 
   private static void lookUpTwice(ClusterSupervisor node) {
-    List<String> twice = Stream.concat(NAMES.stream(), NAMES.stream()).toList();
+    List<String> twice =
+        Collections.nCopies(2, NAMES).stream().flatMap(List::stream).toList();
     assertThat(RegistryInspector.lookUpTogether(node.slot.current().orElseThrow(), twice))
         .succeedsWithin(SOON);
   }
