@@ -39,10 +39,22 @@ record Stage(String name, String tags, List<String> modules, List<String> argume
     for (String line : Files.readAllLines(ROOT.resolve(".ci/stages"))) {
       if (!line.isBlank() && !line.startsWith("#")) {
         List<String> row = List.of(line.split("\\s+", -1));
-        stages.add(new Stage(row.get(0), row.get(1), modules, row.subList(2, row.size())));
+        List<String> arguments = row.subList(2, row.size());
+        stages.add(new Stage(row.get(0), row.get(1), tested(modules, arguments), arguments));
       }
     }
     return stages;
+  }
+
+  /** Only {@code impl} runs its slow tests in a phase that a stage can omit. */
+  private static List<String> tested(List<String> modules, List<String> arguments) {
+    if (arguments.contains("-pl")) {
+      return List.of(arguments.get(arguments.indexOf("-pl") + 1).split(",", -1));
+    }
+    boolean omitsEngine = arguments.contains("-Dslow-tests.phase=none");
+    return modules.stream()
+        .filter(module -> !(omitsEngine && module.equals("impl")))
+        .toList();
   }
 
   private static List<String> texts(Document pom, String path) throws XPathExpressionException {
