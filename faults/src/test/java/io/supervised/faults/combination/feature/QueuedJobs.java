@@ -13,7 +13,6 @@ import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.faults.combination.run.Timing;
 import io.supervised.job.AttemptRecord;
-import io.supervised.job.Batch;
 import io.supervised.job.BatchProgress;
 import io.supervised.job.Job;
 import io.supervised.job.JobContext;
@@ -110,6 +109,11 @@ public final class QueuedJobs implements Feature {
       if (declined) {
         throw new Account.DeclinedException();
       }
+    }
+
+    @UnitOfWork
+    public void orderAndCancel(String batch, List<Transfer> transfers) {
+      submitAndCancel(bank, batch, transfers);
     }
 
     @Transactional(rollbackOn = Account.DeclinedException.class)
@@ -262,15 +266,29 @@ public final class QueuedJobs implements Feature {
     assertThat(status).as("the status of " + client.key()).isEqualTo(JobStatus.CANCELLED);
   }
 
-  /** Its rows fill the log of the queue, and with small states also its runs. */
+  private static void submitAndCancel(Bank bank, String batch, List<Transfer> transfers) {
+    payouts(bank).after(Duration.ofDays(1)).batch(batch).submit(transfers).cancel();
+  }
+
+  /** Its rows fill the log of the queue. With small states, they also fill its runs, and several pages of a unit. */
   private static void cancelBatch(Client client) {
     List<Transfer> transfers = Collections.nCopies(BATCH, client.draft(Transfer.Kind.UNIT));
-    BatchProgress progress = client.ask("cancels a scheduled batch", bank -> {
-      Batch<Transfer, String> batch =
-          payouts(bank).after(Duration.ofDays(1)).batch(client.key()).submit(transfers);
-      batch.cancel();
-      return batch.whenDone(Duration.ofHours(1)).toCompletableFuture().get();
+    boolean inUnit = client.random().nextBoolean();
+    client.ask("cancels a scheduled batch" + (inUnit ? " in a unit" : ""), bank -> {
+      if (inUnit) {
+        bank.bean(PayoutDesk.class).orderAndCancel(client.key(), transfers);
+      } else {
+        submitAndCancel(bank, client.key(), transfers);
+      }
+      return "done";
     });
+    BatchProgress progress = client.ask(
+        "awaits its batch",
+        bank -> payouts(bank)
+            .batch(client.key())
+            .whenDone(Duration.ofHours(1))
+            .toCompletableFuture()
+            .get());
     assertThat(progress)
         .as("the batch " + client.key())
         .isEqualTo(new BatchProgress(BATCH, 0, 0, BATCH));
