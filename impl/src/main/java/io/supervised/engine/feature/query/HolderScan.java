@@ -24,11 +24,13 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,7 @@ final class HolderScan {
   private final Selection selection;
   private final @Nullable Aggregate aggregate;
   private final RegistrarClient registrars;
+  private final BooleanSupplier obsolete;
   private final FirstMatches first;
   private final Deque<Request> asked = new ArrayDeque<>();
   private long end;
@@ -55,16 +58,26 @@ final class HolderScan {
 
   private record Request(int segment, Selection part, Future<SegmentMatches> reply) {}
 
-  HolderScan(Selection selection, @Nullable Aggregate aggregate, RegistrarClient registrars) {
+  HolderScan(
+      Selection selection,
+      @Nullable Aggregate aggregate,
+      RegistrarClient registrars,
+      BooleanSupplier obsolete) {
     this.selection = selection;
     this.aggregate = aggregate;
     this.registrars = registrars;
+    this.obsolete = obsolete;
     this.first = new FirstMatches(selection);
     this.concurrency = selection.window().limit() == 0 ? CONCURRENT_SEGMENTS : 1;
   }
 
-  /** Blocks, at most until the deadline. {@code byNode} tells whether a holder can answer for several segments. */
-  SegmentMatches run(int segments, Duration deadline, boolean byNode) {
+  /**
+   * Blocks, at most until the deadline.
+   *
+   * @param byNode whether a holder can answer for several segments
+   * @return empty if the scan has become obsolete before its last reply
+   */
+  Optional<SegmentMatches> run(int segments, Duration deadline, boolean byNode) {
     end = System.nanoTime() + CallOptions.nanos(deadline);
     BitSet left = new BitSet();
     left.set(0, segments);
@@ -73,14 +86,16 @@ final class HolderScan {
         askNodes(left);
       }
       for (int segment = left.nextSetBit(0); segment >= 0 || !asked.isEmpty(); ) {
-        if (segment >= 0 && asked.size() < concurrency) {
+        if (obsolete.getAsBoolean()) {
+          return Optional.empty();
+        } else if (segment >= 0 && asked.size() < concurrency) {
           ask(segment, nextPart());
           segment = left.nextSetBit(segment + 1);
         } else {
           await(asked.remove());
         }
       }
-      return first.result();
+      return Optional.of(first.result());
     } catch (InterruptedException | ExecutionException | TimeoutException failed) {
       if (failed instanceof InterruptedException) {
         Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.supervised.engine.feature.query;
 
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.jdbc.query.IndexTable;
 import io.supervised.engine.node.options.Configuration;
@@ -10,6 +11,7 @@ import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,18 +32,25 @@ public record QueryRunner(
   public SegmentMatches run(
       Selection selection, @Nullable Aggregate aggregate, Optional<Duration> deadline) {
     Duration limit = deadline.orElse(configuration.calls().deadline());
-    Optional<IndexTable> table = configuration
-        .cluster()
-        .store()
-        .flatMap(IndexTable::of)
-        .filter(index -> index.covers(selection.prefix()));
-    if (table.isPresent()) {
-      return TableScan.run(table.get(), selection, aggregate, this, limit);
+    long end = System.nanoTime() + CallOptions.nanos(limit);
+    Optional<IndexTable> table = configuration.cluster().store().flatMap(IndexTable::of);
+    BooleanSupplier covered =
+        () -> table.filter(index -> index.covers(selection.prefix())).isPresent();
+    if (covered.getAsBoolean()) {
+      return TableScan.run(table.orElseThrow(), selection, aggregate, this, limit);
     }
-    return new HolderScan(selection, aggregate, registrars)
+    // With an archive, each segment costs its holder a statement, so the scan gives way to a table
+    // that has become ready.
+    return new HolderScan(selection, aggregate, registrars, covered)
         .run(
             configuration.cluster().segments(),
             limit,
-            formats.allows(HELD_LEVEL) && registry.registry().archive().isEmpty());
+            formats.allows(HELD_LEVEL) && registry.registry().archive().isEmpty())
+        .orElseGet(() -> TableScan.run(
+            table.orElseThrow(),
+            selection,
+            aggregate,
+            this,
+            Duration.ofNanos(end - System.nanoTime())));
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.query;
 
+import static io.supervised.engine.feature.query.QueryCluster.isCalledBy;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -363,10 +364,5 @@ class LateRowsTest {
       }
       return real.proceed();
     });
-  }
-
-  private static boolean isCalledBy(String type) {
-    return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(type)));
   }
 }

@@ -170,6 +170,11 @@ public final class QueryCluster implements AutoCloseable {
         .until(() -> query.ids().toList(), ids -> true);
   }
 
+  static boolean isCalledBy(String type) {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(type)));
+  }
+
   @Override
   public void close() {
     nodes.close();
