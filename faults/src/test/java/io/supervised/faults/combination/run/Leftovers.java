@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 /** Checks that nothing remains of a bank whose entities are deleted, and whose nodes have stopped. */
 final class Leftovers {
   private static final Pattern ENTITY = Pattern.compile("[a-z]+/[a-z]+\\d+");
+  private static final Pattern PAGE = Pattern.compile("page:[-0-9a-f]{36}:[a-z]\\d+");
 
   private static final Set<String> USUAL_WARNINGS = Set.of(
       "SUPV00168", // a failure has recurred, whose first warning is checked
@@ -137,6 +139,12 @@ final class Leftovers {
             .flatMap(entry -> Claim.in(entry.stateOf(DesiredState.NO_OPERATION)).stream()))
         .as("claims")
         .isEmpty();
+    assertThat(pagesAmong(keys)).as("pages").isEmpty();
+    if (plan.store().isDatabase()) {
+      assertThat(pagesAmong(cluster.database().select("SELECT content FROM supervised_entry")))
+          .as("rows of pages")
+          .isEmpty();
+    }
     if (plan.purges()) {
       // The tombstone of a child that has moved lasts indefinitely.
       Set<String> moved = new HashSet<>();
@@ -154,6 +162,13 @@ final class Leftovers {
             .isEmpty();
       }
     }
+  }
+
+  /** The names of the pages among keys or rows. Such a name holds a hash of the name of its child. */
+  private static List<String> pagesAmong(List<String> texts) {
+    return texts.stream()
+        .flatMap(text -> PAGE.matcher(text).results().limit(1).map(MatchResult::group))
+        .toList();
   }
 
   /** The beginnings of the keys or rows that belong to an entity, except for some names. */

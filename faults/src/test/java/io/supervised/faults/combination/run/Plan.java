@@ -97,7 +97,7 @@ public record Plan(long seed, Store store, List<Feature> features, List<Disturba
   }
 
   int standingReminders() {
-    return pick(seed, "reminders", List.of(0, 10));
+    return pick(seed, "reminders", List.of(0, 20));
   }
 
   Duration work() {

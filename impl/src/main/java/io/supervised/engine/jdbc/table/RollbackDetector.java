@@ -2,6 +2,7 @@ package io.supervised.engine.jdbc.table;
 
 import io.supervised.engine.jdbc.table.EntryTable.Row;
 import io.supervised.engine.jdbc.table.Timeline.Stamp;
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.EntryLookup;
@@ -15,8 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -34,6 +38,11 @@ final class RollbackDetector {
   /** A writer stamps the timeline within about a second of a commit, and the other nodes see that within another. */
   private static final Duration STAMP_DELAY = Duration.ofSeconds(3);
 
+  /** The number of checks after which the removal of a page is verified again. A node checks about once a second. */
+  private static final int PAGE_RECHECK = 30;
+
+  private record RemovedPage(Row row, long dueCheck) {}
+
   private final EntryTable table;
   private final LossDetector losses;
   private final Consumer<Map<String, byte[]>> marker;
@@ -47,6 +56,14 @@ final class RollbackDetector {
 
   /** By id, and without content. */
   private final Map<String, Row> unverified = new ConcurrentHashMap<>();
+
+  /**
+   * A synchronization that has read a page before its removal writes it back. Unlike an entry or a state, the page does
+   * not name its child, so neither {@link PurgedRows} nor a later purge can tell that it is obsolete.
+   */
+  private final Queue<RemovedPage> removedPages = new LinkedBlockingQueue<>(MAX_UNVERIFIED);
+
+  private final AtomicLong checks = new AtomicLong();
 
   private final AtomicReference<Timeline> seen = new AtomicReference<>(Timeline.decode(null));
   private volatile OptionalLong lastRollbackNanos = OptionalLong.empty();
@@ -80,12 +97,15 @@ final class RollbackDetector {
   /** Notes that the database has committed a change, or has shown a newer one. */
   void committed(Row row, String newness) {
     EntryChange change = row.change();
+    Row noted =
+        new Row(row.id(), newness, new EntryChange(change.key(), new byte[0], change.removal()));
     if (unverified.size() < MAX_UNVERIFIED) {
-      unverified.put(
-          row.id(),
-          new Row(row.id(), newness, new EntryChange(change.key(), new byte[0], change.removal())));
+      unverified.put(row.id(), noted);
     } else {
       stale.run();
+    }
+    if (change.removal() && RegistryKey.isPage(change.key())) {
+      removedPages.offer(new RemovedPage(noted, checks.get() + PAGE_RECHECK));
     }
   }
 
@@ -109,6 +129,7 @@ final class RollbackDetector {
 
   /** Only reads the reserved row if the node has written nothing since the last check. */
   void check(Connection connection, EntryLookup registry) throws SQLException {
+    recheckDuePages();
     List<Row> rows = List.copyOf(unverified.values());
     if (rows.isEmpty()) {
       read(connection);
@@ -139,6 +160,16 @@ final class RollbackDetector {
     undeleted.sort(Comparator.comparing(Row::id));
     RowStatements.own(table, connection).apply(undeleted, stored);
     rows.forEach(row -> unverified.remove(row.id(), row));
+  }
+
+  private void recheckDuePages() {
+    long check = checks.incrementAndGet();
+    for (RemovedPage page = removedPages.peek();
+        page != null && page.dueCheck() <= check;
+        page = removedPages.peek()) {
+      removedPages.remove();
+      unverified.putIfAbsent(page.row().id(), page.row());
+    }
   }
 
   /** Ensures that the loss of anything that was committed before, by any node, is detected. Records a loss that only this node knows. */

@@ -10,6 +10,7 @@ import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -40,6 +41,8 @@ class RollbackDetectorTest {
 
   private static final byte[] OLD = TestFrames.running(9);
   private static final byte[] NEW = TestFrames.running(10);
+  private static final String PAGE =
+      RegistryKey.stateOf(RegistryKey.placed(3, RegistryLookup.pageName(3, "cart", "m0")));
 
   private final TestDatabase database = new TestDatabase();
   private final Map<String, byte[]> memory = new HashMap<>();
@@ -228,6 +231,54 @@ class RollbackDetectorTest {
     strict.synchronize(LocalEntries.of(List.of(memory)), change -> missing.add(change.key()));
 
     assertThat(missing).containsExactly(RegistryKey.stateOf("cart"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_page_that_a_synchronization_has_written_back_is_deleted_again(boolean sameNode)
+      throws Exception {
+    StoreBackend synchronizing = sameNode ? a : b;
+    write(a, PAGE, OLD);
+    Map<String, byte[]> beforeDeletion = Map.copyOf(memory);
+    remove(a, PAGE);
+    assertThat(detects(a)).isFalse();
+    List<EntryChange> missing = new ArrayList<>();
+    synchronizing.synchronize(beforeDeletion::forEach, missing::add);
+    synchronizing.write(missing);
+    assertThat(open().entries()).containsOnlyKeys(PAGE);
+
+    checkUntilPagesAreVerified();
+
+    assertThat(open().entries()).isEmpty();
+  }
+
+  /** The data grid lacks the page of an archived child, as it lacks a deleted one. */
+  @Test
+  void the_page_of_the_next_child_with_the_name_stays() throws Exception {
+    write(a, PAGE, OLD);
+    remove(a, PAGE);
+    b.write(List.of(EntryChange.write(PAGE, NEW)));
+
+    checkUntilPagesAreVerified();
+
+    assertThat(open().entries()).containsOnlyKeys(PAGE);
+  }
+
+  @Test
+  void a_deleted_page_that_is_in_the_data_grid_again_stays() throws Exception {
+    write(a, PAGE, OLD);
+    remove(a, PAGE);
+    write(b, PAGE, OLD);
+
+    checkUntilPagesAreVerified();
+
+    assertThat(open().entries()).containsOnlyKeys(PAGE);
+  }
+
+  private void checkUntilPagesAreVerified() throws Exception {
+    for (int check = 0; check < 30; check++) {
+      assertThat(detects(a)).isFalse();
+    }
   }
 
   private boolean detects(StoreBackend node) throws Exception {
