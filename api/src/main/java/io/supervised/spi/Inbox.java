@@ -13,8 +13,8 @@ import java.lang.annotation.Target;
  *   <li>Reliable messages to it do not count against the {@code outboxCapacity} of their sender. The limit in bytes holds.
  *   <li>If it takes part in a committed unit of work, the caller of the unit gets the result only once the entity has
  *       handled the reminders that the unit has set and that are due at once. The caller waits for at most half of the call
- *       deadline and of the time that the unit has left, and not for an entity that stops or fails over. It then gets the
- *       result anyway. No other participant stays locked meanwhile.
+ *       deadline and of the time that the unit has left, and then gets the result anyway. If the entity moves meanwhile,
+ *       the wait begins again, with half of the call deadline. No other participant stays locked meanwhile.
  * </ul>
  */
 @Documented

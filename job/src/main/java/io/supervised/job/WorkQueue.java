@@ -55,9 +55,10 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * <p>In a JTA transaction, the job exists if, and only after, that transaction commits. The store must be in a data source
    * that joins the transaction.
    *
-   * <p>In a unit of work or in the call of an entity, the job commits with that unit or call. From an entity outside a unit,
-   * it travels as a reliable message, and so exists shortly after the call. Anywhere else, this method returns once the queue
-   * has committed the job.
+   * <p>In a unit of work or in the call of an entity, the job commits with that unit or call. A unit returns once the queue
+   * has the job, but waits for that for at most half of its remaining time. From an entity outside a unit, the job travels as
+   * a reliable message, and so exists shortly after the call. Anywhere else, this method returns once the queue has committed
+   * the job.
    *
    * <p>A unit of work finds the jobs that it has submitted itself.
    *

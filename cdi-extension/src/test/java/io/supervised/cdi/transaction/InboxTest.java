@@ -16,6 +16,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.spi.Inbox;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +42,7 @@ class InboxTest {
 
   private static final Map<String, Gate> GATES = new ConcurrentHashMap<>();
   private static final Executor THREADS = task -> Thread.ofPlatform().start(task);
+  private static final int PORT = TestPorts.draw();
   private static Application node;
 
   private final String id = UUID.randomUUID().toString();
@@ -49,10 +51,14 @@ class InboxTest {
   private static final class Gate {
     final CompletableFuture<Void> entered = new CompletableFuture<>();
     final CompletableFuture<Void> open = new CompletableFuture<>();
+
+    /** If it is set, the first node that runs the reminder completes it, and fails each attempt. */
+    volatile CompletableFuture<String> failingNode;
   }
 
   @Inbox
   @SupervisedEntity
+  @DeliveryPolicy(maxAttempts = 10_000, maxBackoff = "1s")
   public static class Carrier {
     @Inject
     ChildContext self;
@@ -71,8 +77,14 @@ class InboxTest {
 
     @Receive
     void pass(String work) {
-      GATES.get(work).entered.complete(null);
-      GATES.get(work).open.join();
+      Gate gate = GATES.get(work);
+      String here = supervisor.localNode().name();
+      if (gate.failingNode != null
+          && (gate.failingNode.complete(here) || gate.failingNode.join().equals(here))) {
+        throw new IllegalStateException("not on this node");
+      }
+      gate.entered.complete(null);
+      gate.open.join();
       supervisor.terminateChild(self.name());
     }
 
@@ -164,9 +176,13 @@ class InboxTest {
 
   @BeforeAll
   static void start() {
-    node = Application.start(
-        TestPorts.draw(),
-        Map.of("supervised.call.deadline", "10m"),
+    node = startNode("a");
+  }
+
+  private static Application startNode(String name) {
+    return Application.start(
+        PORT,
+        Map.of("supervised.call.deadline", "10m", "supervised.node.name", name),
         Carrier.class,
         Order.class,
         Units.class);
@@ -186,17 +202,21 @@ class InboxTest {
     return node.supervisor().entities(Order.class).get(id);
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void the_caller_of_a_unit_waits_for_the_reminder_and_the_other_entities_do_not(
-      Coordinator coordinator) {
-    CompletableFuture<String> result = CompletableFuture.supplyAsync(
+  private CompletableFuture<String> startUnit(Coordinator coordinator) {
+    return CompletableFuture.supplyAsync(
         () -> switch (coordinator) {
           case INBOX -> node.get(Units.class).inboxFirst(id);
           case OTHER_ENTITY -> node.get(Units.class).inboxLast(id);
           case CALLED_ENTITY -> order().place(id);
         },
         THREADS);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void the_caller_of_a_unit_waits_for_the_reminder_and_the_other_entities_do_not(
+      Coordinator coordinator) {
+    CompletableFuture<String> result = startUnit(coordinator);
 
     assertThat(gate.entered).succeedsWithin(SOON);
     assertThat(order().touch()).isEqualTo(2);
@@ -205,6 +225,28 @@ class InboxTest {
     gate.open.complete(null);
     assertThat(result).succeedsWithin(SOON);
     await().atMost(SOON).until(() -> !node.supervisor().exists("carrier/" + id));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void the_caller_of_a_unit_waits_for_an_inbox_that_moves(Coordinator coordinator) {
+    gate.failingNode = new CompletableFuture<>();
+    try (Application other = startNode("b")) {
+      await()
+          .atMost(SOON)
+          .until(() -> TestNodes.areBalanced(List.of(node.supervisor(), other.supervisor())));
+      CompletableFuture<Boolean> handled =
+          startUnit(coordinator).thenApply(_ -> gate.open.isDone());
+      assertThat(gate.failingNode).succeedsWithin(SOON);
+      Application host = gate.failingNode.join().equals("a") ? node : other;
+
+      assertThat(host.supervisor().drain()).succeedsWithin(SOON);
+      assertThat(gate.entered).succeedsWithin(SOON);
+      gate.open.complete(null);
+
+      assertThat(handled).succeedsWithin(SOON).isEqualTo(true);
+      host.supervisor().resume();
+    }
   }
 
   @Test

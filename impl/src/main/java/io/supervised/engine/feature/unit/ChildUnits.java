@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +56,9 @@ public final class ChildUnits implements ActivationPart {
     this.decisions = new Decisions(child, keeper, node);
     this.values = new UniqueValues(child, keeper, decisions::whenApplied);
     this.coordinator = new Coordinator(child, keeper, node, decisions, values);
-    this.inbox =
-        child.bean().type().isAnnotationPresent(Inbox.class) ? new InboxReplies(node) : null;
+    this.inbox = child.bean().type().isAnnotationPresent(Inbox.class)
+        ? new InboxReplies(node, keeper)
+        : null;
     this.participant = new Participant(child, keeper, node, values, inbox);
   }
 
@@ -157,21 +159,40 @@ public final class ChildUnits implements ActivationPart {
         : Stream.empty();
   }
 
-  /** Handles the text of a {@link UnitRequest}, and completes with the name of a {@link Verdict}. Does not block. */
+  /**
+   * Handles the text of a {@link UnitRequest}. Does not block.
+   *
+   * @return completes with the name of a {@link Verdict} or the answer of an inbox; null if the next activation must answer
+   */
+  @Nullable
   CompletionStage<String> receive(String text) {
     UnitRequest request = UnitRequest.parse(text);
     UnitId id = request.id();
+    if (request.kind() == UnitRequest.Kind.COMMIT
+        && inbox != null
+        && inbox.isStopping()
+        && !participant.holds(id)) {
+      return null;
+    }
     CompletionStage<Verdict> verdict = switch (request.kind()) {
-      case COMMIT -> participant.settle(id, true, () -> afterFence(() -> Verdict.COMMITTED));
+      case COMMIT -> participant.settle(id, true, () -> afterFence(() -> appliedEarlier(id)));
       case ABORT -> participant.settle(id, false, Verdict.ABORTED::now);
       case ASK -> answer(id);
       case DECIDE ->
         UnitTask.submit(child, request.ifRefused(), () -> decide(id, request.participants()));
     };
-    if (inbox != null && request.kind() != UnitRequest.Kind.ASK) {
-      verdict = verdict.thenCompose(outcome -> inbox.whenHandled(id, outcome));
+    CompletionStage<String> answer = inbox == null || request.kind() == UnitRequest.Kind.ASK
+        ? verdict.thenApply(Verdict::name)
+        : verdict.thenCompose(outcome -> inbox.answer(id, outcome));
+    return answer.thenApplyAsync(Function.identity(), node::execute);
+  }
+
+  /** The caller of the unit may still wait for the reminders that a previous activation has left. */
+  private Verdict appliedEarlier(UnitId id) {
+    if (inbox != null) {
+      inbox.committedEarlier(id, child.now());
     }
-    return verdict.thenApplyAsync(Verdict::name, node::execute);
+    return Verdict.COMMITTED;
   }
 
   private CompletionStage<Verdict> answer(UnitId id) {

@@ -327,7 +327,8 @@ final class Participant {
     }
     resumeDeliveries();
     long deadline = requireNonNull(hold).deadline;
-    List<PendingMessage> due = inbox != null && commit ? dueReminders() : List.of();
+    List<PendingMessage> due =
+        inbox != null && commit ? inbox.dueReminders(child.now()) : List.of();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
     boolean neverExisted =
         absent || (lock.creates() && lock.isInherited() && child.isTerminating());
@@ -337,17 +338,13 @@ final class Participant {
     return write.thenApply(outcome -> {
       withdrawal.run();
       if (inbox != null && outcome.isSafe()) {
-        inbox.committed(lock.id(), due, deadline);
+        inbox.committed(
+            lock.id(),
+            due,
+            lock.isInherited() ? Long.MAX_VALUE : deadline - TaskClock.current().nanoTime());
       }
       return outcome.isSafe();
     });
-  }
-
-  private List<PendingMessage> dueReminders() {
-    long now = child.now().toEpochMilli();
-    return keeper.ledger().get().backlog().all().stream()
-        .filter(entry -> entry.isReminder() && entry.nextAttempt() <= now)
-        .toList();
   }
 
   /** Prepares the delivery of the reminders and messages that the record has brought. */

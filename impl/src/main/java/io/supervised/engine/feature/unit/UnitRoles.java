@@ -92,7 +92,7 @@ public final class UnitRoles implements ActivationPart.Factory<ChildUnits> {
   }
 
   @Override
-  public CompletionStage<String> request(LiveChild child, String text) {
+  public @Nullable CompletionStage<String> request(LiveChild child, String text) {
     return child.bean().state().isPresent()
         ? child.part(this).receive(text)
         : CompletableFuture.completedStage(Verdict.UNDECIDED.name());

@@ -4,6 +4,7 @@ import io.supervised.engine.call.CallPlan;
 import io.supervised.engine.call.CallSender;
 import io.supervised.engine.call.OutgoingCall;
 import io.supervised.engine.call.frame.CallHeaders;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.child.unit.UnitRequest.Kind;
 import io.supervised.engine.child.unit.Verdict;
@@ -37,10 +38,17 @@ record UnitTransport(CallSender sender) implements NodeUnits.Transport {
               call,
               Runnable::run,
               request.kind() == Kind.DECIDE ? MAX_UNSENT_DECISION_NANOS : Long.MAX_VALUE)
-          .thenApply(name -> Verdict.valueOf(String.valueOf(name)));
+          .thenCompose(answer -> InboxReplies.LEFT_TO_SUCCESSOR.equals(answer)
+              ? awaitSuccessor(entity, request.id())
+              : Verdict.valueOf(String.valueOf(answer)).now());
     } catch (RuntimeException refused) {
       return CompletableFuture.failedFuture(refused);
     }
+  }
+
+  /** The unit has committed, whatever becomes of this request. */
+  private CompletionStage<Verdict> awaitSuccessor(String inbox, UnitId id) {
+    return send(inbox, new UnitRequest(Kind.COMMIT, id)).handle((_, _) -> Verdict.COMMITTED);
   }
 
   @Override
