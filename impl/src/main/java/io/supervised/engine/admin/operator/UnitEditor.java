@@ -97,8 +97,7 @@ record UnitEditor(
   }
 
   private Verdict ask(LiveChild live, Kind kind) {
-    return TargetChild.await(roles.request(live, new UnitRequest(kind, id, List.of()).text()))
-        .map(Verdict::valueOf)
+    return TargetChild.await(roles.handle(live, new UnitRequest(kind, id)))
         .orElse(Verdict.UNDECIDED);
   }
 

@@ -167,24 +167,28 @@ public final class ChildUnits implements ActivationPart {
   @Nullable
   CompletionStage<String> receive(String text) {
     UnitRequest request = UnitRequest.parse(text);
-    UnitId id = request.id();
-    if (request.kind() == UnitRequest.Kind.COMMIT
-        && inbox != null
+    if (inbox == null || request.kind() == UnitRequest.Kind.ASK) {
+      return handle(request).thenApplyAsync(Verdict::name, node::execute);
+    } else if (request.kind() == UnitRequest.Kind.COMMIT
         && inbox.isStopping()
-        && !participant.holds(id)) {
+        && !participant.holds(request.id())) {
       return null;
     }
-    CompletionStage<Verdict> verdict = switch (request.kind()) {
+    return handle(request)
+        .thenCompose(verdict -> inbox.answer(request.id(), verdict))
+        .thenApplyAsync(Function.identity(), node::execute);
+  }
+
+  /** As {@link #receive}, but it does not wait for the reminders of an inbox. */
+  CompletionStage<Verdict> handle(UnitRequest request) {
+    UnitId id = request.id();
+    return switch (request.kind()) {
       case COMMIT -> participant.settle(id, true, () -> afterFence(() -> appliedEarlier(id)));
       case ABORT -> participant.settle(id, false, Verdict.ABORTED::now);
       case ASK -> answer(id);
       case DECIDE ->
         UnitTask.submit(child, request.ifRefused(), () -> decide(id, request.participants()));
     };
-    CompletionStage<String> answer = inbox == null || request.kind() == UnitRequest.Kind.ASK
-        ? verdict.thenApply(Verdict::name)
-        : verdict.thenCompose(outcome -> inbox.answer(id, outcome));
-    return answer.thenApplyAsync(Function.identity(), node::execute);
   }
 
   /** The caller of the unit may still wait for the reminders that a previous activation has left. */

@@ -12,6 +12,7 @@ import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CommitParticipant;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.child.unit.Verdict;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.feature.unique.UniqueValues;
@@ -96,5 +97,12 @@ public final class UnitRoles implements ActivationPart.Factory<ChildUnits> {
     return child.bean().state().isPresent()
         ? child.part(this).receive(text)
         : CompletableFuture.completedStage(Verdict.UNDECIDED.name());
+  }
+
+  /** Handles the request of an operator, who does not wait for the reminders of an inbox. */
+  public CompletionStage<Verdict> handle(LiveChild child, UnitRequest request) {
+    return child.bean().state().isPresent()
+        ? child.part(this).handle(request)
+        : Verdict.UNDECIDED.now();
   }
 }
