@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import static io.supervised.engine.testing.BackupCluster.command;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +17,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.spi.Inbox;
@@ -28,6 +30,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -182,7 +186,15 @@ class InboxTest {
   private static Application startNode(String name) {
     return Application.start(
         PORT,
-        Map.of("supervised.call.deadline", "10m", "supervised.node.name", name),
+        Map.of(
+            "supervised.call.deadline",
+            "10m",
+            "supervised.node.name",
+            name,
+            "supervised.admin.port",
+            Integer.toString(TestPorts.draw()),
+            "supervised.admin.token",
+            BackupCluster.TOKEN),
         Carrier.class,
         Order.class,
         Units.class);
@@ -247,6 +259,19 @@ class InboxTest {
       assertThat(handled).succeedsWithin(SOON).isEqualTo(true);
       host.supervisor().resume();
     }
+  }
+
+  @Test
+  void an_operator_ends_a_unit_without_waiting_for_the_reminder() {
+    CompletableFuture<String> result = startUnit(Coordinator.OTHER_ENTITY);
+    assertThat(gate.entered).succeedsWithin(SOON);
+    Matcher unit = Pattern.compile("\"unit\":\"([^\"]+)\"")
+        .matcher(command(node.supervisor(), 0, "units", "--json"));
+    assertThat(unit.find()).isTrue();
+
+    command(node.supervisor(), 0, "resolve-unit", unit.group(1), "commit", "--yes");
+
+    assertThat(result).succeedsWithin(SOON);
   }
 
   @Test
