@@ -188,7 +188,8 @@ public record AdminReports(
     }
     int limit = request.limit();
     boolean notable = "false".equals(request.parameters().get("routine"));
-    return eventRows(notable ? events.latestNotable(limit) : events.latest(limit));
+    return eventRows(
+        notable ? events.latestNotable(limit, libraries::isInternal) : events.latest(limit));
   }
 
   private static List<Event> eventRows(List<RecordedEvent> events) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -69,8 +70,10 @@ public final class RecentEvents implements EventHistory {
     }
 
     /** Whether a busy cluster records such events all the time. */
-    boolean isRoutine() {
-      return kind.equals("started") || detail.equals(EventRecorder.PASSIVATED);
+    boolean isRoutine(Predicate<String> isInternal) {
+      return kind.equals("started")
+          || detail.equals(EventRecorder.PASSIVATED)
+          || (kind.equals("stopped") && child.filter(isInternal).isPresent());
     }
 
     /** Whether only the affected node can report this event. */
@@ -171,9 +174,9 @@ public final class RecentEvents implements EventHistory {
     return after(last - limit, limit);
   }
 
-  /** As {@link #latest}, without starts and passivations. */
-  synchronized List<RecordedEvent> latestNotable(int limit) {
-    return newest(events.stream().filter(event -> !event.isRoutine()).toList(), limit);
+  /** As {@link #latest}, without starts and passivations, and without the stops of the internal entities of libraries. */
+  synchronized List<RecordedEvent> latestNotable(int limit, Predicate<String> isInternal) {
+    return newest(events.stream().filter(event -> !event.isRoutine(isInternal)).toList(), limit);
   }
 
   /** Returns the events of a child together with those of nodes and the quorum: the newest up to the limit, oldest first. */

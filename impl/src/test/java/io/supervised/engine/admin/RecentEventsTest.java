@@ -40,7 +40,20 @@ class RecentEventsTest {
     assertThat(events.about("x", 10))
         .extracting(RecordedEvent::detail)
         .containsExactly(EventRecorder.PASSIVATED);
-    assertThat(events.latestNotable(1)).extracting(RecordedEvent::kind).containsExactly("crashed");
+    assertThat(events.latestNotable(1, _ -> false))
+        .extracting(RecordedEvent::kind)
+        .containsExactly("crashed");
+  }
+
+  @Test
+  void the_stop_of_an_internal_entity_displaces_no_notable_event_but_its_crash_does() {
+    events.add("stopped", child("order/1"), "");
+    events.add("crashed", child("page/1"), "sick");
+    events.add("stopped", child("page/2"), "");
+
+    assertThat(events.latestNotable(2, name -> name.startsWith("page/")))
+        .extracting(event -> event.child().orElseThrow())
+        .containsExactly("order/1", "page/1");
   }
 
   @Test
