@@ -56,9 +56,9 @@ public final class WorkQueue<I extends @Nullable Object, R extends @Nullable Obj
    * that joins the transaction.
    *
    * <p>In a unit of work or in the call of an entity, the job commits with that unit or call. A unit returns once the queue
-   * has the job, but waits for that for at most half of its remaining time. From an entity outside a unit, the job travels as
-   * a reliable message, and so exists shortly after the call. Anywhere else, this method returns once the queue has committed
-   * the job.
+   * has the job, or else after half of its remaining time. If children move meanwhile, it can wait for half of the call
+   * deadline again. From an entity outside a unit, the job travels as a reliable message, and so exists shortly after the
+   * call. Anywhere else, this method returns once the queue has committed the job.
    *
    * <p>A unit of work finds the jobs that it has submitted itself.
    *
